@@ -58,7 +58,7 @@ import {
   ObeyShape,
   type Synchronized,
   SynchronizedShape,
-} from '../cluster/controller.ts'
+} from '../cluster/messages.ts'
 import {
   type Regular,
   RegularShape,
@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'b7e9871cf2534686e3d3252d2c3631833f697e629fae125c25c77f2435aadbab',
+  hash: '73acade3da833be8c799ee54f6d4058519823e25019af5fb21a4eb9dc5337d82',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

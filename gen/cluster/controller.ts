@@ -42,21 +42,11 @@ import {
   onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
-import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import {
-  type AttributeSnapshot,
-  AttributeSnapshotShape,
-  type AttributeUpdate,
-  AttributeUpdateShape,
-  type AttributeValue,
-  AttributeValueShape,
-  withAttributes,
-} from '../cluster/attribute-values.ts'
-import { type Edit, type EditLog, EditLogShape, EditShape } from '../cluster/edits.ts'
-import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
-import { type Call, CallShape, barredOn } from '../cluster/fence-levels.ts'
+import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
+import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
   FencingOverShape,
@@ -66,6 +56,97 @@ import {
   RequestShape,
 } from '../cluster/fencer.ts'
 import {
+  type AllKnowSatellites,
+  AllKnowSatellitesShape,
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type Answer,
+  AnswerShape,
+  type Ask,
+  AskShape,
+  type AttributesAre,
+  AttributesAreShape,
+  type CancelRecurring,
+  CancelRecurringShape,
+  type CibWord,
+  type Clock,
+  ClockShape,
+  type Cluster,
+  ClusterShape,
+  type CompareParameters,
+  CompareParametersShape,
+  type Departing,
+  DepartingShape,
+  type Directed,
+  DirectedShape,
+  type Drain,
+  DrainShape,
+  type Execute,
+  ExecuteShape,
+  type Expecting,
+  ExpectingShape,
+  type FencedAlive,
+  FencedAliveShape,
+  type FencingNeeded,
+  FencingNeededShape,
+  type FencingOrdered,
+  FencingOrderedShape,
+  type Finished,
+  FinishedShape,
+  type FirstCib,
+  FirstCibShape,
+  type Inherited,
+  InheritedShape,
+  type Loaded,
+  LoadedShape,
+  type Obey,
+  ObeyShape,
+  type Order,
+  type ParametersCompared,
+  ParametersComparedShape,
+  type Place,
+  PlaceShape,
+  type Planned,
+  PlannedShape,
+  type Proceed,
+  ProceedShape,
+  type Reconfigured,
+  ReconfiguredShape,
+  type RemoteFound,
+  RemoteFoundShape,
+  type RemoteLost,
+  RemoteLostShape,
+  type RemoteRan,
+  RemoteRanShape,
+  type RemoteRetires,
+  RemoteRetiresShape,
+  type RemotesSeen,
+  RemotesSeenShape,
+  type RemotesSettled,
+  RemotesSettledShape,
+  type Replica,
+  ReplicaShape,
+  type Report,
+  ReportShape,
+  type Serving,
+  ServingShape,
+  type ShutdownEscalated,
+  ShutdownEscalatedShape,
+  type Synchronized,
+  SynchronizedShape,
+  type TicketStopped,
+  TicketStoppedShape,
+  type TicketsAre,
+  TicketsAreShape,
+  booleanValue,
+  ringNodesOf,
+  satellitesOf,
+  shutdownBarrierId,
+  withTransientAttributes,
+} from '../cluster/messages.ts'
+import {
   type Route,
   RouteShape,
   arrivals,
@@ -73,8 +154,8 @@ import {
   hasUnfenced,
   isReprobe,
   migratable,
-  routed,
   routesOf,
+  withMigrationRoute,
   withReprobes,
   withSafeMigrations,
 } from '../cluster/migration.ts'
@@ -85,52 +166,48 @@ import {
   RosterIsShape,
   type ShareNodelist,
   ShareNodelistShape,
-  type Snapshot,
-  SnapshotShape,
 } from '../cluster/nodelist.ts'
 import {
   type Ending,
-  EndingShape,
   type Instance,
   InstanceShape,
   type Job,
   JobShape,
   type Own,
   OwnShape,
-  begun,
+  afterCleanup,
   busy,
   cancelsMonitors,
-  cleaned,
-  ended,
+  emptyHistory,
   failed,
-  forgiven,
-  forgotten,
   isConfigured,
-  isNews,
   isProbe,
-  marked,
+  keptByCleanup,
+  mustRecord,
+  nodeHistoryOf,
   outcomesOf,
-  outdated,
-  ownOf,
   sameResource,
-  spared,
-  unfenced,
-  untouched,
-  unwatched,
+  withAgentResult,
+  withFailuresCleared,
+  withOutdatedParameters,
+  withPendingOperation,
+  withTransientValue,
+  withUnfencedMark,
+  withoutHistory,
+  withoutMonitor,
 } from '../cluster/outcomes.ts'
 import {
   type Absence,
-  AbsenceShape,
   absenceOf,
-  absent,
-  accounted,
   activeIn,
-  departed,
-  down,
+  asFenced,
+  asLost,
+  asOnline,
+  asShutDown,
+  fromAbsences,
   isClean,
   isOnline,
-  present,
-  updated,
+  withNodeHistory,
 } from '../cluster/peers.ts'
 import {
   type StepIndex,
@@ -141,46 +218,36 @@ import {
   withBegun,
   withoutStep,
 } from '../cluster/progress.ts'
-import { type Notice, NoticeShape, lineage } from '../cluster/recovery.ts'
+import { lineage } from '../cluster/recovery.ts'
 import { outdatedOn, withReloads } from '../cluster/reload.ts'
-import { asLastHeard, independentOf } from '../cluster/remote-grace.ts'
-import {
-  type Account,
-  AccountShape,
-  type Directive,
-  DirectiveShape,
-  type Tenure,
-  TenureShape,
-} from '../cluster/remote-messages.ts'
-import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
+import type { Directive } from '../cluster/remote-messages.ts'
 import { rosterOf } from '../cluster/roster.ts'
 import {
   type Deed,
   type Step,
   StepShape,
   canonicalSteps,
-  carriedOver,
-  decided,
   fencingIn,
   hostOf,
   isUnblocked,
   promotingAfterProbes,
-  ready,
+  readySteps,
+  runScheduler,
   unabortable,
+  withHostsRemapped,
   withoutDoubtfulStarts,
 } from '../cluster/steps.ts'
 import {
   afterOpposites,
   assumingActive,
   handsOver,
-  overdue,
+  isVacated,
+  mayRunWithoutTicket,
   underDeadman,
   urgentSteps,
-  vacated,
 } from '../cluster/ticket-loss.ts'
-import { type Cib, CibShape, type History } from '../policy/cib.ts'
-import { type Transition, TransitionShape } from '../policy/scheduler.ts'
-import { isSatellite } from '../policy/unpack/nodes.ts'
+import type { Cib, History } from '../policy/cib.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { type Value, merged, nobody, time, truth } from '../policy/values.ts'
 import {
@@ -248,948 +315,13 @@ const file = 'spec/cluster/controller.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
- * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster/controller.mu:81)
- */
-export type Place = Rec & { readonly ring: Ring; readonly index: number }
-
-/**
- * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/controller.mu:85)
- */
-export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
-
-/**
- * A member's copy of the CIB, including status, as of sequence number `place`.
- * (spec/cluster/controller.mu:87)
- */
-export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
-
-/**
- * The configuration as it is stored and replicated, without status.
- *
- * - `lineage`: its revision, followed by the ancestors of that revision (see `cluster/revisions`).
- * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
- * - `defined`: for each resource, the revision at which its parameters last changed.
- * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/controller.mu:95)
- */
-export type Configuration = Rec & {
-  readonly cluster: Cluster
-  readonly lineage: List<Revision>
-  readonly standby: SortedMap<NodeId, boolean>
-  readonly defined: SortedMap<string, Revision>
-  readonly imported: Revision | null
-  readonly edits: EditLog
-}
-
-/**
- * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster/controller.mu:104)
- */
-export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
-
-/**
- * The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
- *
- * - `quorate`: votequorum on the sender reports quorum.
- * - `fresh`: the sender has not been part of a running cluster since its daemon started.
- * - `departed`: the sender has completed its shutdown and only has to exit.
- * - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
- * - `panics`: the sender's cluster has had quorum at some time.
- * - `now`: the cluster time known to the sender, in seconds.
- * - `own`: the sender's resource history and fail counts.
- * - `cleanups`: resources on the sender whose cleanup is still to be done.
- * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
- * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster/controller.mu:118)
- */
-export type Report = Rec & {
-  readonly quorate: boolean
-  readonly fresh: boolean
-  readonly departed: boolean
-  readonly since: number
-  readonly panics: boolean
-  readonly now: number
-  readonly own: Own
-  readonly cleanups: SortedSet<string>
-  readonly unprobed: SortedSet<Job>
-  readonly absences: SortedMap<NodeId, Absence>
-  readonly seen: SortedMap<NodeId, number>
-}
-
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/controller.mu:133) */
-export type Order =
-  | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
-  | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
-  | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
-  | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
-  | Rec & {
-    readonly kind: 'LeaseTicket'
-    readonly ticket: string
-    readonly validFor: number
-    readonly standby: boolean
-  }
-  | Rec & { readonly kind: 'CleanUp'; readonly resource: string }
-  | Rec & { readonly kind: 'CleanUpOn'; readonly resource: string; readonly node: NodeId }
-  | Rec & { readonly kind: 'ConfirmFenced'; readonly node: NodeId }
-  | Rec & { readonly kind: 'Fence'; readonly node: NodeId; readonly action: string }
-  | Rec & { readonly kind: 'Retire' }
-  | Rec & { readonly kind: 'Barrier' }
-
-/**
- * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/controller.mu:160)
- */
-export type CibWord =
-  | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
-  | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
-  | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
-  | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
-  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
-  | Rec & { readonly kind: 'Applied'; readonly asker: NodeId; readonly id: number }
-  | Rec & { readonly kind: 'Lists'; readonly snapshot: Snapshot }
-  | Rec & {
-    readonly kind: 'Holds'
-    readonly ring: Ring
-    readonly grants: SortedMap<string, Grant>
-    readonly revoked: SortedMap<string, Place>
-  }
-  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: Place }
-  | Rec & { readonly kind: 'FencingEnded'; readonly event: FenceEvent }
-  | Rec & { readonly kind: 'KnowsFencings'; readonly events: SortedSet<FenceEvent> }
-  | Rec & { readonly kind: 'Heartbeat'; readonly ring: Ring; readonly deadline: number | null }
-  | Rec & { readonly kind: 'HeartbeatAck'; readonly ring: Ring; readonly node: NodeId }
-  | Rec & { readonly kind: 'AwaitsReset'; readonly ring: Ring; readonly node: NodeId; readonly time: number }
-  | Rec & { readonly kind: 'Waited'; readonly ring: Ring; readonly node: NodeId }
-  | Rec & { readonly kind: 'AttributesOf'; readonly ring: Ring; readonly snapshot: AttributeSnapshot }
-  | Rec & {
-    readonly kind: 'AttributeSet'
-    readonly ring: Ring
-    readonly id: number
-    readonly update: AttributeUpdate
-    readonly since: number
-  }
-  | Rec & { readonly kind: 'AttributeFlush'; readonly ring: Ring; readonly name: string }
-  | Rec & {
-    readonly kind: 'Misses'
-    readonly ring: Ring
-    readonly satellites: SortedSet<NodeId> | null
-    readonly vetted: SortedSet<NodeId>
-  }
-  | Rec & {
-    readonly kind: 'Connects'
-    readonly ring: Ring
-    readonly gained: SortedSet<NodeId>
-    readonly broken: SortedSet<NodeId>
-  }
-  | Rec & { readonly kind: 'Relays'; readonly satellite: NodeId; readonly tenure: Tenure; readonly account: Account }
-  | Rec & { readonly kind: 'Noted'; readonly ring: Ring }
-  | Rec & { readonly kind: 'GoesOn'; readonly ring: Ring }
-  | Rec & { readonly kind: 'GivesUp'; readonly ring: Ring; readonly satellites: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
-  | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
-  | Rec & { readonly kind: 'CanReload'; readonly place: Place; readonly instances: SortedSet<Instance> }
-  | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
-  | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
-  | Rec & {
-    readonly kind: 'Fenced'
-    readonly node: NodeId
-    readonly done: boolean
-    readonly succeeded: SortedSet<Call>
-  }
-  | Rec & { readonly kind: 'Unfenced'; readonly node: NodeId; readonly done: boolean }
-  | Rec & { readonly kind: 'Ticks'; readonly now: number }
-  | Rec & { readonly kind: 'Enough' }
-
-/** Multicasts a message to all members, including this one. (spec/cluster/controller.mu:236) */
-export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
-
-/** Delivers a message, in the ring's total order. (spec/cluster/controller.mu:238) */
-export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
-
-/**
- * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
- * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/controller.mu:242)
- */
-export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
-
-/** The result of `RunAgent`. (spec/cluster/controller.mu:244) */
-export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
-
-/**
- * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/controller.mu:246)
- */
-export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
-
-/**
- * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
- * other parameters than the stored CIB has. (spec/cluster/controller.mu:249)
- */
-export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
-
-/**
- * Asks which of these instances differ from the CIB only in parameters that their agents can reload.
- * (spec/cluster/controller.mu:251)
- */
-export type CompareParameters = Rec & {
-  readonly kind: 'CompareParameters'
-  readonly place: Place
-  readonly instances: SortedSet<Instance>
-}
-
-/** The answer to `CompareParameters`. (spec/cluster/controller.mu:253) */
-export type ParametersCompared = Rec & {
-  readonly kind: 'ParametersCompared'
-  readonly place: Place
-  readonly reloadable: SortedSet<Instance>
-}
-
-/**
- * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
- * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/controller.mu:256)
- */
-export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
-
-/**
- * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/controller.mu:258)
- */
-export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
-
-/** Withdraws an unanswered request. (spec/cluster/controller.mu:260) */
-export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
-
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/controller.mu:262) */
-export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
-
-/**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:264)
+ * (spec/cluster/controller.mu:64)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/controller.mu:266) */
-export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
-
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/controller.mu:268) */
-export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
-
-/**
- * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/controller.mu:270)
- */
-export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
-
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/controller.mu:273) */
-export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
-
-/** From replication, at startup: the stored CIB. (spec/cluster/controller.mu:275) */
-export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
-
-/**
- * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/controller.mu:278)
- */
-export type Synchronized = Rec & {
-  readonly kind: 'Synchronized'
-  readonly cluster: Cluster
-  readonly changed: SortedSet<string>
-}
-
-/**
- * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/controller.mu:280)
- */
-export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
-
-/** From replication: the configuration has changed on the current ring. (spec/cluster/controller.mu:282) */
-export type Reconfigured = Rec & {
-  readonly kind: 'Reconfigured'
-  readonly cluster: Cluster
-  readonly changed: SortedSet<string>
-}
-
-/** From replication: apply a request that does not change the configuration. (spec/cluster/controller.mu:284) */
-export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
-
-/**
- * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/controller.mu:286)
- */
-export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
-
-/**
- * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/controller.mu:288)
- */
-export type AttributesAre = Rec & {
-  readonly kind: 'AttributesAre'
-  readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
-}
-
-/**
- * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/controller.mu:290)
- */
-export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
-
-/**
- * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/controller.mu:292)
- */
-export type FencingOrdered = Rec & {
-  readonly kind: 'FencingOrdered'
-  readonly node: NodeId
-  readonly request: Request
-  readonly origin: NodeId
-}
-
-/**
- * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/controller.mu:294)
- */
-export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
-
-/**
- * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
- * was computed from, since the configuration may change again in the same step.
- * (spec/cluster/controller.mu:297)
- */
-export type Planned = Rec & {
-  readonly kind: 'Planned'
-  readonly transition: Transition
-  readonly host: number
-  readonly cluster: Cluster
-}
-
-/**
- * To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
- * (spec/cluster/controller.mu:299)
- */
-export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
-
-/** spec/cluster/controller.mu:300 */
-export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
-
-/** From the executor: the result of an operation. (spec/cluster/controller.mu:302) */
-export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
-
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/controller.mu:304) */
-export type Drain = Rec & { readonly kind: 'Drain' }
-
-/**
- * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
- * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/controller.mu:308)
- */
-export type Expecting = Rec & {
-  readonly kind: 'Expecting'
-  readonly satellites: SortedSet<NodeId>
-  readonly unclean: SortedSet<NodeId>
-  readonly acting: boolean
-  readonly wait: number
-  readonly redefined: boolean
-}
-
-/**
- * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/controller.mu:310)
- */
-export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
-
-/**
- * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/controller.mu:312)
- */
-export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
-
-/**
- * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/controller.mu:314)
- */
-export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
-
-/** A satellite has reported its whole state. (spec/cluster/controller.mu:316) */
-export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
-
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/controller.mu:318) */
-export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
-
-/** The result of an operation on a satellite. (spec/cluster/controller.mu:320) */
-export type RemoteRan = Rec & {
-  readonly kind: 'RemoteRan'
-  readonly node: NodeId
-  readonly job: Job
-  readonly ending: Ending
-}
-
-/** A satellite wants to shut down. (spec/cluster/controller.mu:322) */
-export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
-
-/**
- * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/controller.mu:324)
- */
-export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
-
-/**
- * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/controller.mu:326)
- */
-export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
-
-export const PlaceShape: RecordShape = {
-  kind: 'record',
-  name: 'Place',
-  tag: false,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'index', shape: { kind: 'int' } }],
-}
-
-export const ClusterShape: RecordShape = {
-  kind: 'record',
-  name: 'Cluster',
-  tag: false,
-  fields: [
-    { name: 'source', shape: { kind: 'text' } },
-    { name: 'cib', shape: CibShape },
-    { name: 'hosts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-  ],
-}
-
-export const ReplicaShape: RecordShape = {
-  kind: 'record',
-  name: 'Replica',
-  tag: false,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'cluster', shape: ClusterShape }],
-}
-
-export const ConfigurationShape: RecordShape = {
-  kind: 'record',
-  name: 'Configuration',
-  tag: false,
-  fields: [
-    { name: 'cluster', shape: ClusterShape },
-    { name: 'lineage', shape: { kind: 'list', of: RevisionShape } },
-    { name: 'standby', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
-    { name: 'defined', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape } },
-    { name: 'imported', shape: { kind: 'option', of: RevisionShape } },
-    { name: 'edits', shape: EditLogShape },
-  ],
-}
-
-export const GrantShape: RecordShape = {
-  kind: 'record',
-  name: 'Grant',
-  tag: false,
-  fields: [
-    { name: 'place', shape: PlaceShape },
-    { name: 'standby', shape: { kind: 'bool' } },
-    { name: 'leased', shape: { kind: 'bool' } },
-  ],
-}
-
-export const ReportShape: RecordShape = {
-  kind: 'record',
-  name: 'Report',
-  tag: false,
-  fields: [
-    { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'fresh', shape: { kind: 'bool' } },
-    { name: 'departed', shape: { kind: 'bool' } },
-    { name: 'since', shape: { kind: 'int' } },
-    { name: 'panics', shape: { kind: 'bool' } },
-    { name: 'now', shape: { kind: 'int' } },
-    { name: 'own', shape: OwnShape },
-    { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } } },
-    { name: 'unprobed', shape: { kind: 'set', of: JobShape } },
-    { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
-    { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-  ],
-}
-
-export const OrderShape: EnumShape = {
-  kind: 'enum',
-  name: 'Order',
-  cases: [
-    {
-      name: 'Configure',
-      fields: [
-        { name: 'cluster', shape: ClusterShape },
-        { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
-      ],
-    },
-    {
-      name: 'SetStandby',
-      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'on', shape: { kind: 'bool' } }],
-    },
-    { name: 'Revise', fields: [{ name: 'edit', shape: EditShape }] },
-    {
-      name: 'SetTicket',
-      fields: [
-        { name: 'ticket', shape: { kind: 'text' } },
-        { name: 'granted', shape: { kind: 'bool' } },
-        { name: 'standby', shape: { kind: 'bool' } },
-      ],
-    },
-    {
-      name: 'LeaseTicket',
-      fields: [
-        { name: 'ticket', shape: { kind: 'text' } },
-        { name: 'validFor', shape: { kind: 'duration' } },
-        { name: 'standby', shape: { kind: 'bool' } },
-      ],
-    },
-    { name: 'CleanUp', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
-    {
-      name: 'CleanUpOn',
-      fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'node', shape: { kind: 'node' } }],
-    },
-    { name: 'ConfirmFenced', fields: [{ name: 'node', shape: { kind: 'node' } }] },
-    { name: 'Fence', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }] },
-    { name: 'Retire', fields: [] },
-    { name: 'Barrier', fields: [] },
-  ],
-}
-
-export const CibWordShape: EnumShape = {
-  kind: 'enum',
-  name: 'CibWord',
-  cases: [
-    { name: 'HasDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
-    {
-      name: 'Offers',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'revision', shape: RevisionShape },
-        { name: 'served', shape: { kind: 'bool' } },
-      ],
-    },
-    {
-      name: 'Hands',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
-    },
-    { name: 'KeepsAside', fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }] },
-    {
-      name: 'Asked',
-      fields: [
-        { name: 'id', shape: { kind: 'int' } },
-        { name: 'order', shape: OrderShape },
-        { name: 'base', shape: { kind: 'int' } },
-      ],
-    },
-    { name: 'Applied', fields: [{ name: 'asker', shape: { kind: 'node' } }, { name: 'id', shape: { kind: 'int' } }] },
-    { name: 'Lists', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
-    {
-      name: 'Holds',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape } },
-        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape } },
-      ],
-    },
-    {
-      name: 'Expired',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'ticket', shape: { kind: 'text' } },
-        { name: 'place', shape: PlaceShape },
-      ],
-    },
-    { name: 'FencingEnded', fields: [{ name: 'event', shape: FenceEventShape }] },
-    { name: 'KnowsFencings', fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }] },
-    {
-      name: 'Heartbeat',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'deadline', shape: { kind: 'option', of: { kind: 'duration' } } },
-      ],
-    },
-    { name: 'HeartbeatAck', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
-    {
-      name: 'AwaitsReset',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'node', shape: { kind: 'node' } },
-        { name: 'time', shape: { kind: 'duration' } },
-      ],
-    },
-    { name: 'Waited', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
-    {
-      name: 'AttributesOf',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'snapshot', shape: AttributeSnapshotShape }],
-    },
-    {
-      name: 'AttributeSet',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'id', shape: { kind: 'int' } },
-        { name: 'update', shape: AttributeUpdateShape },
-        { name: 'since', shape: { kind: 'int' } },
-      ],
-    },
-    { name: 'AttributeFlush', fields: [{ name: 'ring', shape: RingShape }, { name: 'name', shape: { kind: 'text' } }] },
-    {
-      name: 'Misses',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'satellites', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-        { name: 'vetted', shape: { kind: 'set', of: { kind: 'node' } } },
-      ],
-    },
-    {
-      name: 'Connects',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'gained', shape: { kind: 'set', of: { kind: 'node' } } },
-        { name: 'broken', shape: { kind: 'set', of: { kind: 'node' } } },
-      ],
-    },
-    {
-      name: 'Relays',
-      fields: [
-        { name: 'satellite', shape: { kind: 'node' } },
-        { name: 'tenure', shape: TenureShape },
-        { name: 'account', shape: AccountShape },
-      ],
-    },
-    { name: 'Noted', fields: [{ name: 'ring', shape: RingShape }] },
-    { name: 'GoesOn', fields: [{ name: 'ring', shape: RingShape }] },
-    {
-      name: 'GivesUp',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
-      ],
-    },
-    { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
-    {
-      name: 'InDoubt',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
-    },
-    {
-      name: 'CanReload',
-      fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
-    },
-    { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
-    { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
-    {
-      name: 'Fenced',
-      fields: [
-        { name: 'node', shape: { kind: 'node' } },
-        { name: 'done', shape: { kind: 'bool' } },
-        { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
-      ],
-    },
-    {
-      name: 'Unfenced',
-      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'done', shape: { kind: 'bool' } }],
-    },
-    { name: 'Ticks', fields: [{ name: 'now', shape: { kind: 'int' } }] },
-    { name: 'Enough', fields: [] },
-  ],
-}
-
-export const AnnounceShape: RecordShape = {
-  kind: 'record',
-  name: 'Announce',
-  tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }],
-}
-
-export const AnnouncedShape: RecordShape = {
-  kind: 'record',
-  name: 'Announced',
-  tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
-}
-
-export const RunShape: RecordShape = {
-  kind: 'record',
-  name: 'Run',
-  tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: NoticeShape } }],
-}
-
-export const EndedShape: RecordShape = {
-  kind: 'record',
-  name: 'Ended',
-  tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
-}
-
-export const SettlesShape: RecordShape = {
-  kind: 'record',
-  name: 'Settles',
-  tag: true,
-  fields: [{ name: 'job', shape: JobShape }],
-}
-
-export const InheritedShape: RecordShape = {
-  kind: 'record',
-  name: 'Inherited',
-  tag: true,
-  fields: [{ name: 'probes', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } } }],
-}
-
-export const CompareParametersShape: RecordShape = {
-  kind: 'record',
-  name: 'CompareParameters',
-  tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
-}
-
-export const ParametersComparedShape: RecordShape = {
-  kind: 'record',
-  name: 'ParametersCompared',
-  tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'reloadable', shape: { kind: 'set', of: InstanceShape } }],
-}
-
-export const AskShape: RecordShape = {
-  kind: 'record',
-  name: 'Ask',
-  tag: true,
-  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: OrderShape }],
-}
-
-export const AnswerShape: RecordShape = {
-  kind: 'record',
-  name: 'Answer',
-  tag: true,
-  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'done', shape: { kind: 'bool' } }],
-}
-
-export const WithdrawShape: RecordShape = {
-  kind: 'record',
-  name: 'Withdraw',
-  tag: true,
-  fields: [{ name: 'id', shape: { kind: 'int' } }],
-}
-
-export const ClockShape: RecordShape = {
-  kind: 'record',
-  name: 'Clock',
-  tag: true,
-  fields: [{ name: 'now', shape: { kind: 'int' } }],
-}
-
 export const ReleasedShape: RecordShape = { kind: 'record', name: 'Released', tag: true, fields: [] }
 
-export const ShutdownEscalatedShape: RecordShape = { kind: 'record', name: 'ShutdownEscalated', tag: true, fields: [] }
-
-export const FencedAliveShape: RecordShape = { kind: 'record', name: 'FencedAlive', tag: true, fields: [] }
-
-export const TicketStoppedShape: RecordShape = {
-  kind: 'record',
-  name: 'TicketStopped',
-  tag: true,
-  fields: [{ name: 'ticket', shape: { kind: 'text' } }],
-}
-
-export const FirstCibShape: RecordShape = {
-  kind: 'record',
-  name: 'FirstCib',
-  tag: true,
-  fields: [{ name: 'cluster', shape: ClusterShape }],
-}
-
-export const LoadedShape: RecordShape = {
-  kind: 'record',
-  name: 'Loaded',
-  tag: true,
-  fields: [{ name: 'cluster', shape: ClusterShape }],
-}
-
-export const SynchronizedShape: RecordShape = {
-  kind: 'record',
-  name: 'Synchronized',
-  tag: true,
-  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
-}
-
-export const ServingShape: RecordShape = {
-  kind: 'record',
-  name: 'Serving',
-  tag: true,
-  fields: [{ name: 'quorate', shape: { kind: 'bool' } }],
-}
-
-export const ReconfiguredShape: RecordShape = {
-  kind: 'record',
-  name: 'Reconfigured',
-  tag: true,
-  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
-}
-
-export const ObeyShape: RecordShape = {
-  kind: 'record',
-  name: 'Obey',
-  tag: true,
-  fields: [{ name: 'order', shape: OrderShape }, { name: 'from', shape: { kind: 'node' } }],
-}
-
-export const TicketsAreShape: RecordShape = {
-  kind: 'record',
-  name: 'TicketsAre',
-  tag: true,
-  fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
-}
-
-export const AttributesAreShape: RecordShape = {
-  kind: 'record',
-  name: 'AttributesAre',
-  tag: true,
-  fields: [
-    {
-      name: 'written',
-      shape: {
-        kind: 'map',
-        key: { kind: 'node' },
-        of: { kind: 'map', key: { kind: 'text' }, of: AttributeValueShape },
-      },
-    },
-  ],
-}
-
-export const FencingNeededShape: RecordShape = {
-  kind: 'record',
-  name: 'FencingNeeded',
-  tag: true,
-  fields: [{ name: 'requests', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape } }],
-}
-
-export const FencingOrderedShape: RecordShape = {
-  kind: 'record',
-  name: 'FencingOrdered',
-  tag: true,
-  fields: [
-    { name: 'node', shape: { kind: 'node' } },
-    { name: 'request', shape: RequestShape },
-    { name: 'origin', shape: { kind: 'node' } },
-  ],
-}
-
-export const DepartingShape: RecordShape = {
-  kind: 'record',
-  name: 'Departing',
-  tag: true,
-  fields: [{ name: 'vacant', shape: { kind: 'bool' } }],
-}
-
-export const PlannedShape: RecordShape = {
-  kind: 'record',
-  name: 'Planned',
-  tag: true,
-  fields: [
-    { name: 'transition', shape: TransitionShape },
-    { name: 'host', shape: { kind: 'int' } },
-    { name: 'cluster', shape: ClusterShape },
-  ],
-}
-
-export const ExecuteShape: RecordShape = {
-  kind: 'record',
-  name: 'Execute',
-  tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'action', shape: { kind: 'int' } }],
-}
-
-export const CancelRecurringShape: RecordShape = {
-  kind: 'record',
-  name: 'CancelRecurring',
-  tag: true,
-  fields: [{ name: 'job', shape: JobShape }],
-}
-
-export const FinishedShape: RecordShape = {
-  kind: 'record',
-  name: 'Finished',
-  tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
-}
-
-export const DrainShape: RecordShape = { kind: 'record', name: 'Drain', tag: true, fields: [] }
-
-export const ExpectingShape: RecordShape = {
-  kind: 'record',
-  name: 'Expecting',
-  tag: true,
-  fields: [
-    { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'unclean', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'acting', shape: { kind: 'bool' } },
-    { name: 'wait', shape: { kind: 'duration' } },
-    { name: 'redefined', shape: { kind: 'bool' } },
-  ],
-}
-
-export const DirectedShape: RecordShape = {
-  kind: 'record',
-  name: 'Directed',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'directive', shape: DirectiveShape }],
-}
-
-export const RemotesSettledShape: RecordShape = {
-  kind: 'record',
-  name: 'RemotesSettled',
-  tag: true,
-  fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const AllKnowSatellitesShape: RecordShape = { kind: 'record', name: 'AllKnowSatellites', tag: true, fields: [] }
-
-export const RemoteFoundShape: RecordShape = {
-  kind: 'record',
-  name: 'RemoteFound',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: OwnShape }],
-}
-
-export const RemoteLostShape: RecordShape = {
-  kind: 'record',
-  name: 'RemoteLost',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }],
-}
-
-export const RemoteRanShape: RecordShape = {
-  kind: 'record',
-  name: 'RemoteRan',
-  tag: true,
-  fields: [
-    { name: 'node', shape: { kind: 'node' } },
-    { name: 'job', shape: JobShape },
-    { name: 'ending', shape: EndingShape },
-  ],
-}
-
-export const RemoteRetiresShape: RecordShape = {
-  kind: 'record',
-  name: 'RemoteRetires',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }],
-}
-
-export const RemotesSeenShape: RecordShape = {
-  kind: 'record',
-  name: 'RemotesSeen',
-  tag: true,
-  fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const ProceedShape: RecordShape = {
-  kind: 'record',
-  name: 'Proceed',
-  tag: true,
-  fields: [{ name: 'without', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 const enough$ = maker<Named>('kind')
 const escalation$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
@@ -1198,9 +330,10 @@ const Replica$ = maker<Replica>('place', 'cluster')
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
 const HasQuorum$ = maker<CibWord>('kind', 'now')
 const Announce$ = maker<Announce>('kind', 'word')
+const Enough$ = maker<CibWord>('kind')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
-const Enough$ = maker<CibWord>('kind')
+const Ran$ = maker<CibWord>('kind', 'job', 'ending')
 const Ticks$ = maker<CibWord>('kind', 'now')
 const Lists$ = maker<CibWord>('kind', 'snapshot')
 const CanReload$ = maker<CibWord>('kind', 'place', 'instances')
@@ -1208,7 +341,6 @@ const Reappeared$ = maker<Reappeared>('kind', 'node')
 const Retire$ = maker<Order>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
-const Ran$ = maker<CibWord>('kind', 'job', 'ending')
 const Report$ = maker<Report>(
   'quorate',
   'fresh',
@@ -1251,53 +383,6 @@ const Departing$ = maker<Departing>('kind', 'vacant')
 const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
-
-/**
- * The id of the `Barrier` by which a node that shuts down confirms that all members have recorded its clean shutdown.
- */
-export const farewell: number = 0
-
-/** spec/cluster/controller.mu:328 */
-export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
-  return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '328:96'))).map(([n, h]) => n),
-  )
-}
-
-/** spec/cluster/controller.mu:329 */
-export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
-  return without(keysOf(cluster.hosts), satellitesOf(cluster))
-}
-
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/controller.mu:332) */
-export function earlier(one: Place, other: Place): boolean {
-  return one.ring.seq !== other.ring.seq
-    ? one.ring.seq < other.ring.seq
-    : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
-}
-
-/** A boolean as the value of an attribute. (spec/cluster/controller.mu:338) */
-export function flag(on: boolean): Value {
-  return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
-}
-
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/controller.mu:342) */
-export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap<string, AttributeValue>>): Cluster {
-  let cluster: Cluster = given2
-  for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
-    cluster = alter(cluster, {
-      cib: alter(cluster.cib, {
-        nodes: replaceAt(
-          cluster.cib.nodes,
-          h,
-          withAttributes(itemAt(given2.cib.nodes, h, '345:44'), valueAt(written, n, '345:64')),
-          '345:5',
-        ),
-      }),
-    })
-  }
-  return cluster
-}
 
 export type ControllerPhase = 'Waiting' | 'Acting'
 
@@ -1430,7 +515,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     quorate: false,
     fresh: true,
     since: 0,
-    own: untouched,
+    own: emptyHistory,
     inherited: emptyMap<Job, boolean>(),
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
@@ -1600,6 +685,10 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('AllKnowSatellites', () => x => onAllKnowSatellites(x))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
+      .with('Acting', () => x => onEnough(x))
+      .with('Waiting', () => ignoring('a new ring was installed meanwhile'))
+      .exhaustive())
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Waiting', () => onlyFor(
         'word',
@@ -1609,10 +698,8 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       ))
       .with('Acting', () => (x, { body }) => onAnnouncedInActing(x, body as Announced))
       .exhaustive())
-    .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => x => onEnough(x))
-      .with('Waiting', () => ignoring('a new ring was installed meanwhile'))
-      .exhaustive())
+    .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
+    .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
     .with('ShareNodelist', () => (x, { body }) => onShareNodelist(x, body as ShareNodelist))
     .with('Obey', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -1650,24 +737,22 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('escalation', () => x => onEscalation(x))
     .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
-    .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
-    .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:465 */
+/** spec/cluster/controller.mu:185 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:466 */
+/** spec/cluster/controller.mu:186 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(160, probes)
 }
 
-/** spec/cluster/controller.mu:467 */
+/** spec/cluster/controller.mu:187 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(161, alter(state.replica, { cluster }))
@@ -1675,7 +760,7 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster/controller.mu:470)
+ * (spec/cluster/controller/status-exchange.mu:16)
  */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
@@ -1683,7 +768,7 @@ function onTransitional(x: ControllerWork): void {
   state.members = x.wrote(162, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller.mu:474 */
+/** spec/cluster/controller/status-exchange.mu:21 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -1693,7 +778,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 
 /**
  * Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
- * `SatellitesSupported`. (spec/cluster/controller.mu:488)
+ * `SatellitesSupported`. (spec/cluster/controller/status-exchange.mu:36)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
@@ -1703,16 +788,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   )
   configureOfController(x, cluster, changed)
   if (x.asked(166, size(satellitesOf(cluster)) === 0)) {
-    bring(x)
+    sendStatusReport(x)
   }
 }
 
-/** spec/cluster/controller.mu:493 */
+/** spec/cluster/controller/status-exchange.mu:42 */
 function onAllKnowSatellites(x: ControllerWork): void {
-  bring(x)
+  sendStatusReport(x)
 }
 
-/** spec/cluster/controller.mu:541 */
+/** spec/cluster/controller/status-exchange.mu:90 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(167, now !== state.quorate)) return x.refuse(167) // the value is unchanged
@@ -1722,53 +807,64 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
+/** spec/cluster/controller/status-exchange.mu:150 */
+function onEnough(x: ControllerWork): void {
+  const { self, state } = x
+  // only the member with the lowest id sends this
+  if (!x.asked(
+    170,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:151:18'),
+  )) return x.refuse(170)
+  x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
+}
+
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:548)
+ * (spec/cluster/controller.mu:192)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(170, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(171, put(state.reports, from2, report))
-        if (x.asked(172, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(171, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(172, put(state.reports, from2, report))
+        if (x.asked(173, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(173, subset(state.members, keysOf(state.reports)))) {
-          begin(x)
+        if (x.asked(174, subset(state.members, keysOf(state.reports)))) {
+          buildStatus(x)
         }
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(174, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(175, union(state.doubts, resources))
+      if (x.asked(175, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(176, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(176, has(keysOf(state.reports), from2))) {
+      if (x.asked(177, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          177,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '556:53'), { quorate: now })),
+          178,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '200:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(178, has(keysOf(state.reports), from2))) {
+      if (x.asked(179, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          179,
+          180,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '557:55'), {
-              own: after(x, valueAt(state.reports, from2, '557:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '201:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '202:9').own, job, ending),
             }),
           ),
         )
@@ -1777,18 +873,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(180, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(181, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          181,
+          182,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '559:9'), {
+            alter(valueAt(state.reports, from2, '207:9'), {
               absences: put(
-                valueAt(state.reports, from2, '559:9').absences,
+                valueAt(state.reports, from2, '207:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '559:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '207:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1796,8 +892,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(182, from2 === self)) {
-          state.fenced = x.wrote(183, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(183, from2 === self)) {
+          state.fenced = x.wrote(184, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1816,27 +912,27 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:622)
+ * (spec/cluster/controller.mu:216)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      ranAt(x, from2, job, ending)
+      recordResult(x, from2, job, ending)
       break matched
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(184, done2)) {
-        fencedAt(x, node)
+      if (x.asked(185, done2)) {
+        recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(185, done3)) {
-        unfencedAt(x, node2)
+      if (x.asked(186, done3)) {
+        recordUnfenced(x, node2)
         break matched
       }
     }
@@ -1847,39 +943,39 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(186, has(keysOf(state.reports), from2))) {
+      if (x.asked(187, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          187,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '629:9'), { quorate: now })),
+          188,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '223:9'), { quorate: now })),
         )
-        recount(x)
+        updateQuorum(x)
         break matched
       }
     }
     if (msg.kind === 'CanReload') {
       const { place: asked, instances } = msg
-      if (x.asked(188, same(get(state.comparing, from2), asked))) {
-        state.comparing = x.wrote(189, dropKeys(state.comparing, setOf<NodeId>([from2])))
-        state.reloadable = x.wrote(190, put(state.reloadable, from2, instances))
+      if (x.asked(189, same(get(state.comparing, from2), asked))) {
+        state.comparing = x.wrote(190, dropKeys(state.comparing, setOf<NodeId>([from2])))
+        state.reloadable = x.wrote(191, put(state.reloadable, from2, instances))
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       state.replica = x.wrote(
-        191,
+        192,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(192, size(state.index.flying) === 0)) {
+      if (x.asked(193, size(state.index.flying) === 0)) {
         abortTransition(x, 'time has advanced, so failures may have expired')
       }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(193, false)
-      state.fresh = x.wrote(194, false)
+      state.waits = x.wrote(194, false)
+      state.fresh = x.wrote(195, false)
       break matched
     }
     {
@@ -1887,39 +983,54 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
   }
-  go(x)
+  afterEvent(x)
 }
 
-/** spec/cluster/controller.mu:736 */
-function onEnough(x: ControllerWork): void {
-  const { self, state } = x
-  // only the member with the lowest id sends this
-  if (!x.asked(195, self === min(state.members, '737:18'))) return x.refuse(195)
-  x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
+/**
+ * Records a local result and multicasts it. The replica changes only when the message is delivered.
+ * (spec/cluster/controller/results.mu:95)
+ */
+function onFinished(x: ControllerWork, { job, ending }: Finished): void {
+  const { state } = x
+  // the result of the recurring operation is unchanged
+  if (!x.asked(196, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(196)
+  state.own = x.wrote(197, afterResult(x, state.own, job, ending))
+  x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
+}
+
+/**
+ * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
+ * (spec/cluster/controller/results.mu:102)
+ */
+function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
+  const { state } = x
+  if (x.asked(198, done2 && action !== 'on')) {
+    state.fenced = x.wrote(199, union(state.fenced, setOf<NodeId>([node])))
+  }
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:743)
+ * (spec/cluster/controller.mu:253)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(196, size(state.members) !== 0 && self === min(state.members, '744:36'))) return x.refuse(196)
+  if (!x.asked(200, size(state.members) !== 0 && self === min(state.members, '254:36'))) return x.refuse(200)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:747 */
+/** spec/cluster/controller.mu:257 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller.mu:749 */
+/** spec/cluster/controller/requests.mu:18 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
     if (order.kind === 'Retire') {
-      retire(x, from2)
+      beginShutdown(x, from2)
       break matched
     }
     if (order.kind === 'CleanUp') {
@@ -1934,26 +1045,26 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(197, !has(online(x), node2))) {
-        fencedAt(x, node2)
+      if (x.asked(201, !has(online(x), node2))) {
+        recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(198, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(202, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { ticket, granted, standby } = order
-      watch(x, ticket, standby || !granted)
+      trackTicketStop(x, ticket, standby || !granted)
       break matched
     }
     if (order.kind === 'LeaseTicket') {
       const { ticket: ticket2, standby: standby2 } = order
-      watch(x, ticket2, standby2)
+      trackTicketStop(x, ticket2, standby2)
       break matched
     }
     {
@@ -1961,90 +1072,97 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(199, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
-    go(x)
+  if (x.asked(203, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+    afterEvent(x)
   }
 }
 
-/** spec/cluster/controller.mu:817 */
+/** spec/cluster/controller/requests.mu:90 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(200, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(204, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    201,
+    205,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(202, state.phase === 'Acting')) {
-    go(x)
+  if (x.asked(206, state.phase === 'Acting')) {
+    afterEvent(x)
   }
 }
 
-/** spec/cluster/controller.mu:823 */
+/** spec/cluster/controller/requests.mu:96 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(203, !same(written, state.attributes))) return x.refuse(203) // nothing has changed
-  state.attributes = x.wrote(204, written)
+  if (!x.asked(207, !same(written, state.attributes))) return x.refuse(207) // nothing has changed
+  state.attributes = x.wrote(208, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(205, state.phase === 'Acting')) {
-    go(x)
+  if (x.asked(209, state.phase === 'Acting')) {
+    afterEvent(x)
   }
 }
 
-/** spec/cluster/controller.mu:830 */
+/** spec/cluster/controller/requests.mu:103 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster/controller.mu:834 */
+/** spec/cluster/controller/requests.mu:107 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(206, state.phase === 'Acting')) return x.refuse(206)
+  if (!x.asked(210, state.phase === 'Acting')) return x.refuse(210)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '839:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:112:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        207,
+        211,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '840:9'), {
-            unprobed: without(valueAt(state.reports, n, '840:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:9'), {
+            unprobed: without(
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:32').unprobed,
+              setOf<Job>([job]),
+            ),
           }),
         ),
       )
-      learn(x, h, outdated(begun(known(x, h), job), setOf<string>([job.name])))
+      setHostHistory(
+        x,
+        h,
+        withOutdatedParameters(withPendingOperation(hostHistory(x, h), job), setOf<string>([job.name])),
+      )
     }
   }
   probeInherited(x)
-  expect(x, size(changed) !== 0)
-  go(x)
+  awaitSatellites(x, size(changed) !== 0)
+  afterEvent(x)
 }
 
 /**
  * The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
- * (spec/cluster/controller.mu:906)
+ * (spec/cluster/controller/satellites.mu:41)
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, '907:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:42:13')
   state.replica = x.wrote(
-    208,
+    212,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            present(itemAt(state.replica.cluster.cib.nodes, h, '908:45'), theirs),
-            '908:5',
+            asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:43:46'), theirs),
+            'spec/cluster/controller/satellites.mu:43:5',
           ),
         }),
       }),
@@ -2056,95 +1174,108 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
       pairs(keepKeys(state.steps, state.index.fences)).filter(([id, s]) => hostOf(s) === h).map(([id, s]) => id),
     ),
   )
-  fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(209, without(state.fenced, setOf<NodeId>([node])))
+  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  state.fenced = x.wrote(213, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(210, true)
+  state.held = x.wrote(214, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
-/** The satellite's operations in flight are no longer waited for. (spec/cluster/controller.mu:917) */
+/** The satellite's operations in flight are no longer waited for. (spec/cluster/controller/satellites.mu:53) */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(211, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(211)
-  const h = valueAt(state.replica.cluster.hosts, node, '919:13')
+  if (!x.asked(215, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(215)
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:55:13')
   state.replica = x.wrote(
-    212,
+    216,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            absent(itemAt(state.replica.cluster.cib.nodes, h, '920:44')),
-            '920:5',
+            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:56:44')),
+            'spec/cluster/controller/satellites.mu:56:5',
           ),
         }),
       }),
     }),
   )
   for (const ids of state.index.flying.values) {
-    if (x.asked(213, hostOf(valueAt(state.steps, min(ids, '922:23'), '922:17')) === h)) {
+    if (x.asked(
+      217,
+      hostOf(
+        valueAt(
+          state.steps,
+          min(ids, 'spec/cluster/controller/satellites.mu:58:23'),
+          'spec/cluster/controller/satellites.mu:58:17',
+        ),
+      ) ===
+        h,
+    )) {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(214, true)
+  state.held = x.wrote(218, true)
   abortTransition(x, 'a satellite was lost')
 }
 
-/** spec/cluster/controller.mu:927 */
+/** spec/cluster/controller/satellites.mu:64 */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    215,
+    219,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    216,
+    220,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
 
-/** spec/cluster/controller.mu:931 */
+/** spec/cluster/controller/satellites.mu:69 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
-  ranAt(x, node, job, ending)
-  go(x)
+  recordResult(x, node, job, ending)
+  afterEvent(x)
 }
 
-/** spec/cluster/controller.mu:935 */
+/** spec/cluster/controller/satellites.mu:74 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
-  retire(x, node)
-  go(x)
+  beginShutdown(x, node)
+  afterEvent(x)
 }
 
-/** spec/cluster/controller.mu:939 */
+/** spec/cluster/controller/satellites.mu:79 */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(217, state.held || !same(without2, state.unheard))) return x.refuse(217)
-  if (x.asked(218, !same(without2, state.unheard))) {
+  if (!x.asked(221, state.held || !same(without2, state.unheard))) return x.refuse(221)
+  if (x.asked(222, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(219, false)
-  state.unheard = x.wrote(220, without2)
-  go(x)
+  state.held = x.wrote(223, false)
+  state.unheard = x.wrote(224, without2)
+  afterEvent(x)
 }
 
-/** spec/cluster/controller.mu:954 */
+/** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(221, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(221) // the request is not a shutdown
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '956:5'))
+  if (!x.asked(225, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(225) // the request is not a shutdown
+  x.arm(
+    escalation,
+    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
+  )
 }
 
 /**
  * The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
- * (spec/cluster/controller.mu:974)
+ * (spec/cluster/controller/shutdown.mu:36)
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(222, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(226, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -2152,37 +1283,17 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** The `shutdownBarrierId` barrier has been answered, so the node can exit. (spec/cluster/controller.mu:984) */
+/**
+ * The `shutdownBarrierId` barrier has been answered, so the node can exit.
+ * (spec/cluster/controller/shutdown.mu:46)
+ */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(223, id === farewell)) return x.refuse(223) // the answer is for the runtime
+  if (!x.asked(227, id === shutdownBarrierId)) return x.refuse(227) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/**
- * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller.mu:1239)
- */
-function onFinished(x: ControllerWork, { job, ending }: Finished): void {
-  const { state } = x
-  // the result of the recurring operation is unchanged
-  if (!x.asked(224, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(224)
-  state.own = x.wrote(225, after(x, state.own, job, ending))
-  x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
-}
-
-/**
- * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller.mu:1246)
- */
-function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
-  const { state } = x
-  if (x.asked(226, done2 && action !== 'on')) {
-    state.fenced = x.wrote(227, union(state.fenced, setOf<NodeId>([node])))
-  }
-}
-
-/** spec/cluster/controller.mu:479 */
+/** spec/cluster/controller/status-exchange.mu:27 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -2191,8 +1302,8 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** Multicasts this node's status report for the new ring. (spec/cluster/controller.mu:496) */
-function bring(x: ControllerWork): void {
+/** Multicasts this node's status report for the new ring. (spec/cluster/controller/status-exchange.mu:45) */
+function sendStatusReport(x: ControllerWork): void {
   const { self, state } = x
   if (!x.asked(3, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
@@ -2213,8 +1324,8 @@ function bring(x: ControllerWork): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '503:44')),
-              '503:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:52:48')),
+              'spec/cluster/controller/status-exchange.mu:52:7',
             ),
           }),
         }),
@@ -2225,8 +1336,13 @@ function bring(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '510:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '508:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:59:13').peer !== null
+    ).map(
+      ([n2, h2]) => [
+        n2,
+        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:57:20'), get(state.asOf, n2) ?? 0),
+      ] as const
+    ),
   )
   const mine = Report$({
     quorate: state.quorate,
@@ -2252,14 +1368,14 @@ function bring(x: ControllerWork): void {
 
 /**
  * Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
- * only configured resources, with their current parameters. (spec/cluster/controller.mu:531)
+ * only configured resources, with their current parameters. (spec/cluster/controller/status-exchange.mu:80)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
     if (x.asked(10, changed || !isConfigured(job, state.replica.cluster.cib))) {
       state.inherited = x.wrote(11, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(12, outdated(begun(state.own, job), setOf<string>([job.name])))
+      state.own = x.wrote(12, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -2267,37 +1383,54 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller.mu:568)
+ * (spec/cluster/controller/status-exchange.mu:97)
  */
-function begin(x: ControllerWork): void {
+function buildStatus(x: ControllerWork): void {
   const { config, state } = x
   x.become(13, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(14, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '573:28'), valueAt(state.reports, n, '573:42').own)
-      cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '574:28').departed ? departed(node) : node, '574:9'),
-      })
-    } else {
-      state.seen = x.wrote(
-        15,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '576:20')),
+      const node = asOnline(
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:102:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:102:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          accounted(
-            itemAt(cib.nodes, h, '578:11'),
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:103:28').departed
+            ? asShutDown(node)
+            : node,
+          'spec/cluster/controller/status-exchange.mu:103:9',
+        ),
+      })
+    } else {
+      state.seen = x.wrote(
+        15,
+        put(
+          state.seen,
+          n,
+          max(
+            new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
+            'spec/cluster/controller/status-exchange.mu:105:20',
+          ),
+        ),
+      )
+      cib = alter(cib, {
+        nodes: replaceAt(
+          cib.nodes,
+          h,
+          fromAbsences(
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:107:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '579:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:108:12')
               ),
             ),
-            valueAt(state.seen, n, '580:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:109:11'),
           ),
-          '577:9',
+          'spec/cluster/controller/status-exchange.mu:106:9',
         ),
       })
     }
@@ -2311,9 +1444,16 @@ function begin(x: ControllerWork): void {
   )
   state.doubted = x.wrote(18, state.doubts)
   state.doubts = x.wrote(19, emptySet<string>())
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '588:16') })
+  cib = alter(cib, {
+    now: maxOf(state.reports.values, r4 => r4.now, [], 'spec/cluster/controller/status-exchange.mu:117:16'),
+  })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '590:51')) })
+  cib = alter(cib, {
+    coordinator: get(
+      state.replica.cluster.hosts,
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:119:51'),
+    ),
+  })
   state.replica = x.wrote(
     20,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -2329,14 +1469,17 @@ function begin(x: ControllerWork): void {
   }
   state.reports = x.wrote(
     24,
-    mapValues(state.reports, (r7, n3) => spent(r7, has(keysOf(state.replica.cluster.hosts), n3))),
+    mapValues(state.reports, (r7, n3) => withoutConsumedFields(r7, has(keysOf(state.replica.cluster.hosts), n3))),
   )
-  recount(x)
-  go(x)
+  updateQuorum(x)
+  afterEvent(x)
 }
 
-/** Writes the ring's quorum to the replica, and aborts the transition. (spec/cluster/controller.mu:613) */
-function recount(x: ControllerWork): void {
+/**
+ * Writes the ring's quorum to the replica, and aborts the transition.
+ * (spec/cluster/controller/status-exchange.mu:142)
+ */
+function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     25,
@@ -2354,11 +1497,11 @@ function recount(x: ControllerWork): void {
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
-  expect(x, false)
+  awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:652) */
-function learn(x: ControllerWork, host: number, now: Own): void {
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:246) */
+function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
     28,
@@ -2368,8 +1511,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '653:48'), now),
-            '653:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '247:56'), now),
+            '247:5',
           ),
         }),
       }),
@@ -2379,9 +1522,9 @@ function learn(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller.mu:657)
+ * (spec/cluster/controller/results.mu:15)
  */
-function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
+function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
@@ -2391,14 +1534,19 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '660:9'), {
-            own: after(x, valueAt(state.reports, from2, '660:36').own, job, ending),
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:18:9'), {
+            own: afterResult(
+              x,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:18:42').own,
+              job,
+              ending,
+            ),
           }),
         ),
       )
     }
   } else {
-    learn(x, h, after(x, known(x, h), job, ending))
+    setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, ending))
     state.replica = x.wrote(
       31,
       alter(state.replica, {
@@ -2409,7 +1557,9 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
     )
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
-    const reprobe = mine.items.some(id => isReprobe(valueAt(state.steps, id, '667:52')))
+    const reprobe = mine.items.some(
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:25:52'))
+    )
     finish(x, mine)
     if (x.asked(32, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
@@ -2425,24 +1575,34 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** Updates `reloadable` after an operation. (spec/cluster/controller.mu:681) */
+/** Updates `reloadable` after an operation. (spec/cluster/controller/results.mu:39) */
 function followReload(x: ControllerWork, node: NodeId, job: Job): void {
   const { state } = x
   const instance = Instance$({ name: job.name, number: job.number })
   if (x.asked(36, job.task === 'reload-agent')) {
     state.reloadable = x.wrote(
       37,
-      put(state.reloadable, node, without(valueAt(state.reloadable, node, '683:57'), setOf<Instance>([instance]))),
+      put(
+        state.reloadable,
+        node,
+        without(
+          valueAt(state.reloadable, node, 'spec/cluster/controller/results.mu:41:57'),
+          setOf<Instance>([instance]),
+        ),
+      ),
     )
   }
-  if (x.asked(38, job.task === 'demote' && has(valueAt(state.reloadable, node, '685:45'), instance))) {
+  if (x.asked(
+    38,
+    job.task === 'demote' && has(valueAt(state.reloadable, node, 'spec/cluster/controller/results.mu:43:45'), instance),
+  )) {
     abortTransition(x, 'a demotion has replaced a reload')
   }
 }
 
 /**
  * After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
- * migrations or repeated probes are complete. (spec/cluster/controller.mu:692)
+ * migrations or repeated probes are complete. (spec/cluster/controller/results.mu:50)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
@@ -2465,13 +1625,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller.mu:702)
+ * (spec/cluster/controller/results.mu:60)
  */
-function fencedAt(x: ControllerWork, node: NodeId): void {
+function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, '705:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:63:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     47,
@@ -2481,37 +1641,37 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '707:42')),
-            '707:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:65:46')),
+            'spec/cluster/controller/results.mu:65:5',
           ),
         }),
       }),
     }),
   )
-  direct(x, h, Dismiss$({ kind: 'Dismiss' }))
+  commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
   if (x.asked(48, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
-  fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   if (x.asked(49, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller.mu:725) */
-function unfencedAt(x: ControllerWork, node: NodeId): void {
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:83) */
+function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     50,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '726:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:84:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '728:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:86:13')
   finish(
     x,
     setOf<number>(
@@ -2520,17 +1680,17 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
       ).map(([id, s]) => id),
     ),
   )
-  fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  learn(x, h, unfenced(known(x, h)))
-  direct(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
+  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
+  commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
   if (x.asked(51, node === self)) {
-    state.own = x.wrote(52, unfenced(state.own))
+    state.own = x.wrote(52, withUnfencedMark(state.own))
   }
 }
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
- * transition may be missing or aborted. (spec/cluster/controller.mu:767)
+ * transition may be missing or aborted. (spec/cluster/controller/requests.mu:37)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -2538,19 +1698,20 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
     place(x),
     it =>
       it !== null
-        ? barredOn(decided(state.replica.cluster.cib).work, it)
+        ? barredOn(runScheduler(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '772:30'), action), {
-    delay: 0,
-    barred: unusable,
-  })
+  const request = alter(requestFor(
+    x,
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:42:30'),
+    action,
+  ), { delay: 0, barred: unusable })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
 /**
  * Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
- * The resource need not be configured any more. (spec/cluster/controller.mu:778)
+ * The resource need not be configured any more. (spec/cluster/controller/requests.mu:48)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -2559,17 +1720,19 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '785:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '783:11').name),
+        e => lineage(cib, e).items.some(
+          p => itemAt(cib.resources, p, 'spec/cluster/controller/requests.mu:55:46').name === resource
+        )
+      ).map(e => itemAt(cib.resources, e, 'spec/cluster/controller/requests.mu:53:11').name),
     ),
   )
   for (const name2 of names.items) {
     if (x.asked(53, has(nodes, self))) {
-      state.own = x.wrote(54, forgiven(state.own, name2))
+      state.own = x.wrote(54, withFailuresCleared(state.own, name2))
     }
     for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
-      learn(x, h, forgiven(known(x, h), name2))
-      direct(x, h, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
+      setHostHistory(x, h, withFailuresCleared(hostHistory(x, h), name2))
+      commandSatellite(x, h, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
     }
   }
   state.cleanups = x.wrote(
@@ -2586,32 +1749,50 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
 
 /**
  * Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
- * resource could be removed or changed in between, and would never be found. (spec/cluster/controller.mu:800)
+ * resource could be removed or changed in between, and would never be found.
+ * (spec/cluster/controller/requests.mu:70)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
   const cib = state.replica.cluster.cib
-  state.own = x.wrote(56, cleaned(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib))
+  state.own = x.wrote(
+    56,
+    afterCleanup(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib),
+  )
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, keysOf(state.cleanups)))) {
-    direct(
+    commandSatellite(
       x,
       h,
       EraseHistories$({
         kind: 'EraseHistories',
-        names: valueAt(state.cleanups, n, '804:39'),
-        kept: spared(known(x, h), valueAt(state.cleanups, n, '804:75'), underDeadman(cib), cib),
+        names: valueAt(state.cleanups, n, 'spec/cluster/controller/requests.mu:76:31'),
+        kept: keptByCleanup(
+          hostHistory(x, h),
+          valueAt(state.cleanups, n, 'spec/cluster/controller/requests.mu:76:80'),
+          underDeadman(cib),
+          cib,
+        ),
       }),
     )
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '805:34'), underDeadman(cib), cib))
+    setHostHistory(
+      x,
+      h,
+      afterCleanup(
+        hostHistory(x, h),
+        valueAt(state.cleanups, n, 'spec/cluster/controller/requests.mu:78:54'),
+        underDeadman(cib),
+        cib,
+      ),
+    )
   }
   state.cleanups = x.wrote(57, keepKeys(state.cleanups, state.unheard))
 }
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller.mu:811)
+ * (spec/cluster/controller/requests.mu:84)
  */
-function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
+function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(58, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
@@ -2625,11 +1806,11 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller.mu:850)
+ * (spec/cluster/controller/requests.mu:123)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(60, outdated(state.own, changed))
+  state.own = x.wrote(60, withOutdatedParameters(state.own, changed))
   state.inherited = x.wrote(61, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
@@ -2640,13 +1821,20 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(62, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '862:36'), '862:19')
+      const old = itemAt(
+        before2.cib.nodes,
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
+        'spec/cluster/controller/requests.mu:135:19',
+      )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '863:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '863:9',
+          withNodeHistory(
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
+            withOutdatedParameters(nodeHistoryOf(old), changed),
+          ),
+          'spec/cluster/controller/requests.mu:136:9',
         ),
       })
     } else if (x.asked(63, has(keysOf(state.reports), n))) {
@@ -2654,8 +1842,11 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '865:33'), valueAt(state.reports, n, '865:47').own),
-          '865:9',
+          asOnline(
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
+          ),
+          'spec/cluster/controller/requests.mu:141:9',
         ),
       })
     }
@@ -2664,11 +1855,11 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   if (x.asked(64, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
       65,
-      carriedOver(
+      withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '870:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:46')] as const
           ),
         ),
       ),
@@ -2685,9 +1876,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 
 /**
  * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
- * (spec/cluster/controller.mu:885)
+ * (spec/cluster/controller/satellites.mu:20)
  */
-function expect(x: ControllerWork, redefined: boolean): void {
+function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
   if (!x.asked(71, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
@@ -2701,27 +1892,33 @@ function expect(x: ControllerWork, redefined: boolean): void {
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
-      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '893:58'))).map(([h2, n2]) => n2),
+      pairs(state.remotes).filter(
+        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:28:58'))
+      ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '895:13'),
+    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:30:13'),
     redefined,
   }))
 }
 
-/** Sends a command to a host if it is a satellite. (spec/cluster/controller.mu:901) */
-function direct(x: ControllerWork, host: number, directive: Directive): void {
+/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:36) */
+function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(74, has(state.remotes, host))) {
-    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '902:46'), directive }))
+    x.emit(Directed$({
+      kind: 'Directed',
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:37:54'),
+      directive,
+    }))
   }
 }
 
 /**
  * Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
- * (spec/cluster/controller.mu:960)
+ * (spec/cluster/controller/shutdown.mu:22)
  */
-function retire(x: ControllerWork, node: NodeId): void {
+function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
@@ -2729,17 +1926,17 @@ function retire(x: ControllerWork, node: NodeId): void {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
-    learn(x, h, marked(known(x, h), 'shutdown', flag(true)))
+    setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
     if (!x.asked(76, node === self)) return // another node shuts down
-    state.own = x.wrote(77, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '968:9'))
+    state.own = x.wrote(77, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller.mu:992)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:27)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -2748,14 +1945,16 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller.mu:995)
+ * (spec/cluster/controller/transition.mu:30)
  */
-function go(x: ControllerWork): void {
+function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     79,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '996:28') }),
+      place: alter(state.replica.place, {
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:31:28'),
+      }),
     }),
   )
   advance(x)
@@ -2778,20 +1977,23 @@ function go(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller.mu:1012)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:47)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
   if (!x.asked(82, !state.waits)) return // the starting cluster still waits for its nodes
   if (x.asked(83, state.stale)) {
-    windDown(x)
+    fireUnabortable(x)
   }
   if (!x.asked(84, !state.held)) return // satellites have yet to report
   if (x.asked(85, state.stale && config.reloads && !underWay(x))) {
     compareParameters(x)
   }
-  if (x.asked(86, state.stale && (!underWay(x) && size(state.comparing) === 0 || overdue(state.replica.cluster.cib)))) {
-    plan(x)
+  if (x.asked(
+    86,
+    state.stale && (!underWay(x) && size(state.comparing) === 0 || mayRunWithoutTicket(state.replica.cluster.cib)),
+  )) {
+    computeTransition(x)
   }
   if (x.asked(87, state.stale)) {
     state.due = x.wrote(88, emptySet<number>())
@@ -2803,18 +2005,21 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(91, size(next) !== 0); turn++) {
-    round(turn, 100000, '1025:5')
+    round(turn, 100000, 'spec/cluster/controller/transition.mu:62:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   const actions = fencingIn(keepKeys(state.steps, state.index.fences))
-  fence(
+  requestFencing(
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
-        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '1030:30'))] as const
+        ([n, h2]) => [
+          n,
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:67:39')),
+        ] as const
       ),
     ),
   )
@@ -2822,7 +2027,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
- * (spec/cluster/controller.mu:1034)
+ * (spec/cluster/controller/transition.mu:71)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2836,17 +2041,19 @@ function takeReady(x: ControllerWork): List<number> {
     93,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
-      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '1037:71').begun),
+      state.index.fences.items.some(
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:74:71').begun
+      ),
   )) {
     return next
   }
-  return ready(state.steps)
+  return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller.mu:1045) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:83) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, '1046:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:84:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(94, isFull(x, h))) {
@@ -2861,19 +2068,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller.mu:1052) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:91) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, '1053:16')
-  const limit = size(valueAt(state.backlog, host, '1054:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:92:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:93:54'))
   for (let turn = 0; x.asked(96, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, '1054:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:93:5')
     if (x.asked(
       97,
-      has(state.steps, itemAt(rest, 0, '1056:10')) &&
-        !valueAt(state.steps, itemAt(rest, 0, '1056:41'), '1056:35').begun,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:95:10')) &&
+        !valueAt(
+          state.steps,
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:95:41'),
+          'spec/cluster/controller/transition.mu:95:35',
+        ).begun,
     )) {
-      fire(x, itemAt(rest, 0, '1056:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:95:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2885,20 +2096,23 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller.mu:1063) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:102) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(99, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
-    state.index = x.wrote(100, withoutStep(state.index, id, valueAt(state.steps, id, '1066:39')))
+    state.index = x.wrote(
+      100,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:105:39')),
+    )
     state.steps = x.wrote(101, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
-/** Fires the `unabortableSteps` steps of an aborted transition. (spec/cluster/controller.mu:1074) */
-function windDown(x: ControllerWork): void {
+/** Fires the `unabortableSteps` steps of an aborted transition. (spec/cluster/controller/transition.mu:118) */
+function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '1075:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:119:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2907,7 +2121,7 @@ function windDown(x: ControllerWork): void {
 
 /**
  * Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
- * (spec/cluster/controller.mu:1081)
+ * (spec/cluster/controller/transition.mu:125)
  */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
@@ -2917,7 +2131,9 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '1083:34'))
+    const instances = outdatedOn(
+      itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/transition.mu:127:34'),
+    )
     if (x.asked(103, size(instances) !== 0)) {
       state.comparing = x.wrote(104, put(state.comparing, n, state.replica.place))
       if (x.asked(105, n === self)) {
@@ -2929,9 +2145,9 @@ function compareParameters(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller.mu:1092)
+ * (spec/cluster/controller/transition.mu:136)
  */
-function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
+function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(106, !same(requests, state.fencing))) return // it goes on
   state.fencing = x.wrote(107, requests)
@@ -2941,29 +2157,32 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
 /**
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
- * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller.mu:1101)
+ * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller/transition.mu:145)
  */
-function plan(x: ControllerWork): void {
+function computeTransition(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(108, underWay(x))
   if (x.asked(109, size(state.cleanups) !== 0 && !state.partial)) {
     eraseHistories(x)
   }
-  const cluster = attributed(state.replica.cluster, state.attributes)
+  const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
-  let cib: Cib = withSafeMigrations(asLastHeard(cluster.cib, away))
+  let cib: Cib = withSafeMigrations(asLastReported(cluster.cib, away))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reloadable)))) {
     cib = alter(cib, {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '1108:35'), valueAt(state.reloadable, n, '1108:49')),
-        '1108:7',
+        withReloads(
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:152:35'),
+          valueAt(state.reloadable, n, 'spec/cluster/controller/transition.mu:152:49'),
+        ),
+        'spec/cluster/controller/transition.mu:152:7',
       ),
     })
   }
   state.stale = x.wrote(110, false)
-  const transition = decided(state.partial ? assumingActive(cib) : cib)
+  const transition = runScheduler(state.partial ? assumingActive(cib) : cib)
   const probing = promotingAfterProbes(canonicalSteps(transition))
   const all = afterOpposites(probing, cib)
   state.steps = x.wrote(
@@ -2992,8 +2211,8 @@ function plan(x: ControllerWork): void {
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(125, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(126, valueAt(state.vacant, ticket, '1127:10') && !done2)) {
+    state.vacant = x.wrote(125, put(state.vacant, ticket, !state.partial && isVacated(transition.work, all, ticket)))
+    if (x.asked(126, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:171:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3014,23 +2233,32 @@ function plan(x: ControllerWork): void {
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
- * `steps` until their result is delivered; all other steps finish at once. (spec/cluster/controller.mu:1158)
+ * `steps` until their result is delivered; all other steps finish at once.
+ * (spec/cluster/controller/transition.mu:203)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '1159:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:204:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
-        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1161:51'))
+        ? has(state.remotes, it.host) &&
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:206:59'))
         : false,
   )
   if (x.asked(132, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
     if (!x.asked(133, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
-    state.steps = x.wrote(134, put(state.steps, id, alter(valueAt(state.steps, id, '1168:7'), { begun: true })))
+    state.steps = x.wrote(
+      134,
+      put(
+        state.steps,
+        id,
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:213:7'), { begun: true }),
+      ),
+    )
     state.index = x.wrote(135, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
@@ -3038,9 +2266,9 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Runs') {
       const { host: h, job } = it2
       abandonMonitors(x, h, job)
-      learn(x, h, initiated(x, known(x, h), id, job))
+      setHostHistory(x, h, withPendingStep(x, hostHistory(x, h), id, job))
       if (x.asked(136, has(state.remotes, h))) {
-        direct(x, h, BeginJob$({ kind: 'BeginJob', job, action: step.action, fatal: isStartFailureFatal(x) }))
+        commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action: step.action, fatal: isStartFailureFatal(x) }))
       }
       if (x.asked(137, has(state.routes, id))) {
         state.doubted = x.wrote(138, union(state.doubted, setOf<string>([job.name])))
@@ -3052,7 +2280,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '1181:13'), {
+              alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:226:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -3060,7 +2288,7 @@ function fire(x: ControllerWork, id: number): void {
         }
       }
       if (!x.asked(141, h === place(x))) return // another node runs it
-      state.own = x.wrote(142, initiated(x, state.own, id, job))
+      state.own = x.wrote(142, withPendingStep(x, state.own, id, job))
       state.inherited = x.wrote(
         143,
         dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))),
@@ -3070,31 +2298,31 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Ends') {
       const { host: h2, job: job2 } = it2
-      learn(x, h2, unwatched(known(x, h2), job2))
-      direct(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
+      setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
+      commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
       if (!x.asked(144, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(145, unwatched(state.own, job2))
+      state.own = x.wrote(145, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(146, !same(forgiven(known(x, h3), name2), known(x, h3)))) {
+      if (x.asked(146, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
         state.partial = x.wrote(147, true)
       }
-      learn(x, h3, forgiven(known(x, h3), name2))
-      direct(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
+      setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
+      commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
       if (x.asked(148, h3 === place(x))) {
-        state.own = x.wrote(149, forgiven(state.own, name2))
+        state.own = x.wrote(149, withFailuresCleared(state.own, name2))
       }
       break matched
     }
     if (it2.kind === 'Forgets') {
       const { host: h4, name: name3 } = it2
-      learn(x, h4, forgotten(known(x, h4), name3))
-      direct(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
+      setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
+      commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
       if (x.asked(150, h4 === place(x))) {
-        state.own = x.wrote(151, forgotten(state.own, name3))
+        state.own = x.wrote(151, withoutHistory(state.own, name3))
       }
       break matched
     }
@@ -3118,18 +2346,18 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1214:50')),
-                '1214:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:259:52')),
+                'spec/cluster/controller/transition.mu:259:9',
               ),
             }),
           }),
         }),
       )
-      direct(x, h6, Dismiss$({ kind: 'Dismiss' }))
+      commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
       if (!x.asked(155, h6 === place(x))) return // another node leaves
       state.released = x.wrote(156, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
-      x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
+      x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
     }
     {
@@ -3142,14 +2370,14 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller.mu:1227)
+ * (spec/cluster/controller/transition.mu:272)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   // no monitor is pending
   if (!x.asked(
     157,
-    cancelsMonitors(job) && outcomesOf(known(x, host), job).items.some(o => o.status === -1 && o.interval > 0),
+    cancelsMonitors(job) && outcomesOf(hostHistory(x, host), job).items.some(o => o.status === -1 && o.interval > 0),
   )) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
@@ -3168,19 +2396,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:453) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:166) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:455) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:168) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:457)
+ * (spec/cluster/controller.mu:170)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -3192,99 +2420,108 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:460) */
+/** The cluster properties. (spec/cluster/controller.mu:179) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:462) */
-function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
-  return ended(before2, job, ending, isStartFailureFatal(x))
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:181) */
+function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
+  return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:463 */
+/** spec/cluster/controller.mu:183 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return truth(settings(x), 'start-failure-is-fatal', true)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller.mu:602)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:131)
  */
-function spent(report: Report, listed: boolean): Report {
+function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
     panics: false,
-    own: listed ? untouched : report.own,
+    own: listed ? emptyHistory : report.own,
     cleanups: emptySet<string>(),
     absences: emptyMap<NodeId, Absence>(),
     seen: emptyMap<NodeId, number>(),
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:650) */
-function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '650:36'))
+/** A host's history in the replica. (spec/cluster/controller.mu:244) */
+function hostHistory({ state }: ControllerReading, host: number): Own {
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '244:58'))
 }
 
-/** The members and the online satellites. (spec/cluster/controller.mu:882) */
+/** The members and the online satellites. (spec/cluster/controller/satellites.mu:17) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
     setOf<NodeId>(
-      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '882:77'))).map(
-        ([h, n]) => n
-      ),
+      pairs(state.remotes).filter(
+        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:17:77'))
+      ).map(([h, n]) => n),
     ),
   )
 }
 
-/** The `shutdown-escalation` property. (spec/cluster/controller.mu:952) */
+/** The `shutdown-escalation` property. (spec/cluster/controller/shutdown.mu:14) */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '952:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, 'spec/cluster/controller/shutdown.mu:14:29')
 }
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller.mu:1008)
+ * (spec/cluster/controller/transition.mu:43)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster/controller.mu:1043 */
+/** spec/cluster/controller/transition.mu:80 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller.mu:1071 */
+/** spec/cluster/controller/transition.mu:110 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '1072:54').begun &&
-      !valueAt(state.steps, id, '1072:86').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:114:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:114:65').after.items.some(
+        other => has(state.steps, other)
+      ),
   )
 }
 
-/** spec/cluster/controller.mu:1142 */
+/** spec/cluster/controller/transition.mu:186 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '1144:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:188:13').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1147:44'),
+    delay: action === 'on'
+      ? 0
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:191:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller.mu:1153) */
-function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
+/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller/transition.mu:197) */
+function withPendingStep({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1154:58'), state.replica.cluster.cib)
-    : begun(before2, job)
+    ? withMigrationRoute(
+        withPendingOperation(before2, job),
+        job,
+        valueAt(state.routes, id, 'spec/cluster/controller/transition.mu:198:85'),
+        state.replica.cluster.cib,
+      )
+    : withPendingOperation(before2, job)
 }
 
 const settingsOfController: Settings<ControllerConfig> = {
@@ -3305,234 +2542,234 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 480, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 481, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 482, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'when', file, line: 497, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 4 */ { kind: 'if', file, line: 500, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 500, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 6 */ { kind: 'assign', file, line: 501, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 7 */ { kind: 'assign', file, line: 503, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 8 */ { kind: 'assign', file, line: 505, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 9 */ { kind: 'if', file, line: 525, column: 8, text: 'doubted != {}' },
-  /* 10 */ { kind: 'if', file, line: 533, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 11 */ { kind: 'assign', file, line: 534, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 12 */ { kind: 'assign', file, line: 535, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 13 */ { kind: 'assign', file, line: 569, column: 5, text: 'become Acting', field: 'phase' },
-  /* 14 */ { kind: 'if', file, line: 572, column: 10, text: 'n in members' },
-  /* 15 */ { kind: 'assign', file, line: 576, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 16 */ { kind: 'assign', file, line: 584, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 17 */ { kind: 'assign', file, line: 585, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 18 */ { kind: 'assign', file, line: 586, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file, line: 587, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file, line: 591, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file, line: 593, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file, line: 594, column: 8, text: 'waits' },
-  /* 23 */ { kind: 'assign', file, line: 594, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file, line: 595, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file, line: 614, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file, line: 615, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file, line: 615, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 653, column: 5, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 29 */ { kind: 'if', file, line: 659, column: 18, text: 'from in keys(reports)' },
-  /* 30 */ { kind: 'assign', file, line: 660, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 31 */ { kind: 'assign', file, line: 664, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 32 */ { kind: 'if', file, line: 669, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 33 */ { kind: 'if', file, line: 670, column: 12, text: 'from in keys(reloadable)' },
-  /* 34 */ { kind: 'when', file, line: 671, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 35 */ { kind: 'if', file, line: 673, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 36 */ { kind: 'if', file, line: 683, column: 8, text: 'job.task == "reload-agent"' },
-  /* 37 */ { kind: 'assign', file, line: 683, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
-  /* 38 */ { kind: 'if', file, line: 685, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
-  /* 39 */ { kind: 'if', file, line: 693, column: 8, text: 'job.task == "migrate_to"' },
-  /* 40 */ { kind: 'assign', file, line: 693, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
-  /* 41 */ { kind: 'when', file, line: 694, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 42 */ { kind: 'when', file, line: 696, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 43 */ { kind: 'if', file, line: 698, column: 8, text: 'not stale' },
-  /* 44 */ { kind: 'assign', file, line: 698, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 45 */ { kind: 'assign', file, line: 703, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 46 */ { kind: 'when', file, line: 704, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 47 */ { kind: 'assign', file, line: 707, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 48 */ { kind: 'if', file, line: 711, column: 8, text: 'alive or over == {}' },
-  /* 49 */ { kind: 'if', file, line: 718, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'when', file, line: 726, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 51 */ { kind: 'if', file, line: 733, column: 8, text: 'node == self' },
-  /* 52 */ { kind: 'assign', file, line: 733, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 53 */ { kind: 'if', file, line: 788, column: 10, text: 'self in nodes' },
-  /* 54 */ { kind: 'assign', file, line: 788, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 55 */ { kind: 'assign', file, line: 794, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 56 */ { kind: 'assign', file, line: 802, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 57 */ { kind: 'assign', file, line: 807, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
-  /* 58 */ { kind: 'when', file, line: 812, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 59 */ { kind: 'assign', file, line: 813, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 60 */ { kind: 'assign', file, line: 851, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 61 */ { kind: 'assign', file, line: 852, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 62 */ { kind: 'if', file, line: 861, column: 10, text: 'n in keys(before.hosts)' },
-  /* 63 */ { kind: 'if', file, line: 864, column: 17, text: 'n in keys(reports)' },
-  /* 64 */ { kind: 'if', file, line: 869, column: 8, text: 'given.hosts != before.hosts' },
-  /* 65 */ { kind: 'assign', file, line: 870, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 66 */ { kind: 'assign', file, line: 871, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 67 */ { kind: 'if', file, line: 873, column: 8, text: 'changed != {}' },
-  /* 68 */ { kind: 'assign', file, line: 874, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 69 */ { kind: 'assign', file, line: 875, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 70 */ { kind: 'assign', file, line: 878, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 71 */ { kind: 'when', file, line: 887, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 72 */ { kind: 'assign', file, line: 889, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 73 */ { kind: 'assign', file, line: 890, column: 5, text: 'held := true', field: 'held' },
-  /* 74 */ { kind: 'if', file, line: 902, column: 8, text: 'host in remotes' },
-  /* 75 */ { kind: 'if', file, line: 962, column: 18, text: 'node == self' },
-  /* 76 */ { kind: 'when', file, line: 966, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 77 */ { kind: 'assign', file, line: 967, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 78 */ { kind: 'assign', file, line: 992, column: 43, text: 'stale := true', field: 'stale' },
-  /* 79 */ { kind: 'assign', file, line: 996, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 80 */ { kind: 'if', file, line: 999, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 81 */ { kind: 'if', file, line: 1003, column: 8, text: 'remotes != {} and idle()' },
-  /* 82 */ { kind: 'when', file, line: 1013, column: 10, text: 'not waits', reason: 'the starting cluster still waits for its nodes' },
-  /* 83 */ { kind: 'if', file, line: 1014, column: 8, text: 'stale' },
-  /* 84 */ { kind: 'when', file, line: 1015, column: 10, text: 'not held', reason: 'satellites have yet to report' },
-  /* 85 */ { kind: 'if', file, line: 1016, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 86 */ { kind: 'if', file, line: 1017, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 87 */ { kind: 'if', file, line: 1018, column: 8, text: 'stale' },
-  /* 88 */ { kind: 'assign', file, line: 1019, column: 7, text: 'due := {}', field: 'due' },
-  /* 89 */ { kind: 'assign', file, line: 1020, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 90 */ { kind: 'when', file, line: 1022, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 91 */ { kind: 'while', file, line: 1025, column: 11, text: 'next != []' },
-  /* 92 */ { kind: 'assign', file, line: 1036, column: 5, text: 'due := {}', field: 'due' },
-  /* 93 */ { kind: 'if', file, line: 1037, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 94 */ { kind: 'where', file, line: 1047, column: 21, text: 'isFull(h)' },
-  /* 95 */ { kind: 'assign', file, line: 1047, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 96 */ { kind: 'while', file, line: 1054, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 97 */ { kind: 'if', file, line: 1056, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 98 */ { kind: 'assign', file, line: 1059, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 99 */ { kind: 'assign', file, line: 1065, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 100 */ { kind: 'assign', file, line: 1066, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 101 */ { kind: 'assign', file, line: 1067, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 102 */ { kind: 'while', file, line: 1075, column: 11, text: 'unblockedLasting() != {}' },
-  /* 103 */ { kind: 'if', file, line: 1084, column: 10, text: 'instances != {}' },
-  /* 104 */ { kind: 'assign', file, line: 1085, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 105 */ { kind: 'if', file, line: 1086, column: 12, text: 'n == self' },
-  /* 106 */ { kind: 'when', file, line: 1093, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 107 */ { kind: 'assign', file, line: 1094, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 108 */ { kind: 'assign', file, line: 1102, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 109 */ { kind: 'if', file, line: 1103, column: 8, text: 'cleanups != {} and not partial' },
-  /* 110 */ { kind: 'assign', file, line: 1110, column: 5, text: 'stale := false', field: 'stale' },
-  /* 111 */ { kind: 'assign', file, line: 1114, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 112 */ { kind: 'if', file, line: 1115, column: 8, text: 'away != {}' },
-  /* 113 */ { kind: 'assign', file, line: 1115, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 114 */ { kind: 'if', file, line: 1116, column: 8, text: 'doubted != {}' },
-  /* 115 */ { kind: 'assign', file, line: 1116, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 116 */ { kind: 'if', file, line: 1117, column: 8, text: 'not partial' },
-  /* 117 */ { kind: 'assign', file, line: 1117, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 118 */ { kind: 'assign', file, line: 1118, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 119 */ { kind: 'assign', file, line: 1119, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 120 */ { kind: 'assign', file, line: 1120, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 121 */ { kind: 'assign', file, line: 1121, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 122 */ { kind: 'assign', file, line: 1122, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 123 */ { kind: 'assign', file, line: 1123, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 124 */ { kind: 'assign', file, line: 1124, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 125 */ { kind: 'assign', file, line: 1126, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 126 */ { kind: 'if', file, line: 1127, column: 10, text: 'vacant[ticket] and not done' },
-  /* 127 */ { kind: 'if', file, line: 1129, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 128 */ { kind: 'assign', file, line: 1129, column: 44, text: 'partial := true', field: 'partial' },
-  /* 129 */ { kind: 'assign', file, line: 1132, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 130 */ { kind: 'if', file, line: 1133, column: 12, text: 'remotes != {}' },
-  /* 131 */ { kind: 'assign', file, line: 1136, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 132 */ { kind: 'if', file, line: 1164, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 133 */ { kind: 'when', file, line: 1166, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 134 */ { kind: 'assign', file, line: 1168, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 135 */ { kind: 'assign', file, line: 1169, column: 7, text: 'withBegun(index, id, step.deed)', field: 'index' },
-  /* 136 */ { kind: 'if', file, line: 1175, column: 12, text: 'h in remotes' },
-  /* 137 */ { kind: 'if', file, line: 1178, column: 12, text: 'id in routes' },
-  /* 138 */ { kind: 'assign', file, line: 1178, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 139 */ { kind: 'if', file, line: 1180, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 140 */ { kind: 'assign', file, line: 1181, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 141 */ { kind: 'when', file, line: 1184, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 142 */ { kind: 'assign', file, line: 1185, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 143 */ { kind: 'assign', file, line: 1186, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 144 */ { kind: 'when', file, line: 1192, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 145 */ { kind: 'assign', file, line: 1193, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 146 */ { kind: 'if', file, line: 1198, column: 12, text: 'forgiven(known(h), name) != known(h)' },
-  /* 147 */ { kind: 'assign', file, line: 1198, column: 51, text: 'partial := true', field: 'partial' },
-  /* 148 */ { kind: 'if', file, line: 1201, column: 12, text: 'Some(h) == place()' },
-  /* 149 */ { kind: 'assign', file, line: 1201, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 150 */ { kind: 'if', file, line: 1206, column: 12, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file, line: 1206, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 152 */ { kind: 'where', file, line: 1209, column: 25, text: 'exposed' },
-  /* 153 */ { kind: 'if', file, line: 1209, column: 39, text: 'Some(h) == place()' },
-  /* 154 */ { kind: 'assign', file, line: 1214, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 155 */ { kind: 'when', file, line: 1216, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 156 */ { kind: 'assign', file, line: 1217, column: 9, text: 'released := true', field: 'released' },
-  /* 157 */ { kind: 'when', file, line: 1228, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(known(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
-  /* 158 */ { kind: 'where', file, line: 1231, column: 40, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 159 */ { kind: 'assign', file, line: 1233, column: 9, text: 'partial := true', field: 'partial' },
-  /* 160 */ { kind: 'assign', file, line: 466, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 161 */ { kind: 'assign', file, line: 467, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 162 */ { kind: 'assign', file, line: 472, column: 5, text: 'members := {}', field: 'members' },
-  /* 163 */ { kind: 'assign', file, line: 476, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 164 */ { kind: 'assign', file, line: 477, column: 5, text: 'members := all', field: 'members' },
-  /* 165 */ { kind: 'assign', file, line: 489, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 166 */ { kind: 'if', file, line: 491, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 167 */ { kind: 'when', file, line: 542, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 168 */ { kind: 'assign', file, line: 543, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 169 */ { kind: 'if', file, line: 544, column: 8, text: 'self in keys(reports)' },
-  /* 170 */ { kind: 'where', file, line: 550, column: 36, text: 'theirs == ring and from in members' },
-  /* 171 */ { kind: 'assign', file, line: 551, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 172 */ { kind: 'if', file, line: 552, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 173 */ { kind: 'if', file, line: 553, column: 12, text: 'members subset keys(reports)' },
-  /* 174 */ { kind: 'where', file, line: 555, column: 40, text: 'theirs == ring' },
-  /* 175 */ { kind: 'assign', file, line: 555, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 176 */ { kind: 'where', file, line: 556, column: 28, text: 'from in keys(reports)' },
-  /* 177 */ { kind: 'assign', file, line: 556, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 178 */ { kind: 'where', file, line: 557, column: 30, text: 'from in keys(reports)' },
-  /* 179 */ { kind: 'assign', file, line: 557, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 180 */ { kind: 'where', file, line: 558, column: 35, text: 'done and from in keys(reports)' },
-  /* 181 */ { kind: 'assign', file, line: 559, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 182 */ { kind: 'if', file, line: 560, column: 12, text: 'from == self' },
-  /* 183 */ { kind: 'assign', file, line: 560, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 184 */ { kind: 'where', file, line: 625, column: 35, text: 'done' },
-  /* 185 */ { kind: 'where', file, line: 626, column: 34, text: 'done' },
-  /* 186 */ { kind: 'where', file, line: 628, column: 28, text: 'from in keys(reports)' },
-  /* 187 */ { kind: 'assign', file, line: 629, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 188 */ { kind: 'where', file, line: 632, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 189 */ { kind: 'assign', file, line: 633, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 190 */ { kind: 'assign', file, line: 634, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 191 */ { kind: 'assign', file, line: 637, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 192 */ { kind: 'if', file, line: 638, column: 12, text: 'index.flying == {}' },
-  /* 193 */ { kind: 'assign', file, line: 641, column: 9, text: 'waits := false', field: 'waits' },
-  /* 194 */ { kind: 'assign', file, line: 642, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 195 */ { kind: 'when', file, line: 737, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 196 */ { kind: 'when', file, line: 744, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 197 */ { kind: 'where', file, line: 754, column: 33, text: 'node not in online()' },
-  /* 198 */ { kind: 'where', file, line: 755, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 199 */ { kind: 'if', file, line: 761, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 200 */ { kind: 'if', file, line: 818, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 201 */ { kind: 'assign', file, line: 819, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 202 */ { kind: 'if', file, line: 820, column: 8, text: 'phase == Acting' },
-  /* 203 */ { kind: 'when', file, line: 824, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 204 */ { kind: 'assign', file, line: 825, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 205 */ { kind: 'if', file, line: 827, column: 8, text: 'phase == Acting' },
-  /* 206 */ { kind: 'when', file, line: 836, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 207 */ { kind: 'assign', file, line: 840, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 208 */ { kind: 'assign', file, line: 908, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 209 */ { kind: 'assign', file, line: 911, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 210 */ { kind: 'assign', file, line: 913, column: 5, text: 'held := true', field: 'held' },
-  /* 211 */ { kind: 'when', file, line: 918, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 212 */ { kind: 'assign', file, line: 920, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 213 */ { kind: 'if', file, line: 922, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 214 */ { kind: 'assign', file, line: 924, column: 5, text: 'held := true', field: 'held' },
-  /* 215 */ { kind: 'assign', file, line: 928, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 216 */ { kind: 'assign', file, line: 929, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 217 */ { kind: 'when', file, line: 940, column: 10, text: 'held or without != unheard', reason: 'transitions are not suspended' },
-  /* 218 */ { kind: 'if', file, line: 941, column: 8, text: 'without != unheard' },
-  /* 219 */ { kind: 'assign', file, line: 942, column: 5, text: 'held := false', field: 'held' },
-  /* 220 */ { kind: 'assign', file, line: 943, column: 5, text: 'unheard := without', field: 'unheard' },
-  /* 221 */ { kind: 'when', file, line: 955, column: 10, text: 'order == Retire', reason: 'the request is not a shutdown' },
-  /* 222 */ { kind: 'if', file, line: 975, column: 8, text: 'phase == Acting and underWay()' },
-  /* 223 */ { kind: 'when', file, line: 985, column: 10, text: 'id == farewell', reason: 'the answer is for the runtime' },
-  /* 224 */ { kind: 'when', file, line: 1240, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 225 */ { kind: 'assign', file, line: 1241, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 226 */ { kind: 'if', file, line: 1247, column: 8, text: 'done and action != "on"' },
-  /* 227 */ { kind: 'assign', file, line: 1247, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 30, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 4 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 8, text: 'doubted != {}' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'become Acting', field: 'phase' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 10, text: 'n in members' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 105, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 113, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 114, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 115, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 116, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 8, text: 'awaitingNodes' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 28 */ { kind: 'assign', file, line: 247, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 17, column: 18, text: 'from in keys(reports)' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 18, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 27, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 28, column: 12, text: 'from in keys(reloadable)' },
+  /* 34 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 29, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 31, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 8, text: 'job.task == "reload-agent"' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 41, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 8, text: 'job.task == "migrate_to"' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 51, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 54, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 56, column: 8, text: 'not aborted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 56, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 61, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 62, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 65, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 69, column: 8, text: 'alive or over == {}' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 76, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 91, column: 8, text: 'node == self' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 91, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 58, column: 10, text: 'self in nodes' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 58, column: 26, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 64, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 72, column: 5, text: 'own := afterCleanup(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'cleanups := cleanups & inGracePeriod', field: 'cleanups' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 86, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 124, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 146, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 147, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 149, column: 8, text: 'changed != {}' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 151, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 154, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 71 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 22, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 24, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 8, text: 'host in remotes' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 27, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 31, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 38, column: 8, text: 'remotes != {} and idle()' },
+  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 48, column: 10, text: 'not awaitingNodes', reason: 'the starting cluster still waits for its nodes' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 49, column: 8, text: 'aborted' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 50, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'aborted and config.reloads and not underWay()' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'aborted and (not underWay() and comparing == {} or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'aborted' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 7, text: 'due := {}', field: 'due' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 91 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 62, column: 11, text: 'next != []' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 73, column: 5, text: 'due := {}', field: 'due' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 74, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 94 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 85, column: 21, text: 'isFull(h)' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 85, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 93, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 98, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 104, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 105, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 106, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 102 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'unblockedLasting() != {}' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 128, column: 10, text: 'instances != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 129, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 12, text: 'n == self' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 137, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 138, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 147, column: 8, text: 'cleanups != {} and not partial' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 158, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 159, column: 8, text: 'away != {}' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 160, column: 8, text: 'doubted != {}' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 161, column: 8, text: 'not partial' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 162, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 163, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 164, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 167, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 168, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 7, text: 'vacant[ticket] := not partial and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'vacant[ticket] and not done' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 44, text: 'partial := true', field: 'partial' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 177, column: 12, text: 'remotes != {}' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 211, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 12, text: 'h in remotes' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 12, text: 'id in routes' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 9, text: 'own := withPendingStep(own, id, job)', field: 'own' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 237, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 74, text: 'partial := true', field: 'partial' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 12, text: 'Some(h) == place()' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 12, text: 'Some(h) == place()' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 254, column: 29, text: 'exposed' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 43, text: 'Some(h) == place()' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 261, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 9, text: 'released := true', field: 'released' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
+  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 276, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 9, text: 'partial := true', field: 'partial' },
+  /* 160 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 161 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 18, column: 5, text: 'members := {}', field: 'members' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 24, column: 5, text: 'members := all', field: 'members' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 92, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 93, column: 8, text: 'self in keys(reports)' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 171 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
+  /* 172 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 173 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 174 */ { kind: 'if', file, line: 197, column: 12, text: 'members subset keys(reports)' },
+  /* 175 */ { kind: 'where', file, line: 199, column: 40, text: 'theirs == ring' },
+  /* 176 */ { kind: 'assign', file, line: 199, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 177 */ { kind: 'where', file, line: 200, column: 28, text: 'from in keys(reports)' },
+  /* 178 */ { kind: 'assign', file, line: 200, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 179 */ { kind: 'where', file, line: 201, column: 42, text: 'from in keys(reports)' },
+  /* 180 */ { kind: 'assign', file, line: 201, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 181 */ { kind: 'where', file, line: 206, column: 35, text: 'done and from in keys(reports)' },
+  /* 182 */ { kind: 'assign', file, line: 207, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 183 */ { kind: 'if', file, line: 208, column: 12, text: 'from == self' },
+  /* 184 */ { kind: 'assign', file, line: 208, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 185 */ { kind: 'where', file, line: 219, column: 35, text: 'done' },
+  /* 186 */ { kind: 'where', file, line: 220, column: 34, text: 'done' },
+  /* 187 */ { kind: 'where', file, line: 222, column: 28, text: 'from in keys(reports)' },
+  /* 188 */ { kind: 'assign', file, line: 223, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 189 */ { kind: 'where', file, line: 226, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 190 */ { kind: 'assign', file, line: 227, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 191 */ { kind: 'assign', file, line: 228, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 192 */ { kind: 'assign', file, line: 231, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 193 */ { kind: 'if', file, line: 232, column: 12, text: 'index.flying == {}' },
+  /* 194 */ { kind: 'assign', file, line: 235, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 195 */ { kind: 'assign', file, line: 236, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 96, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 97, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 103, column: 8, text: 'done and action != "on"' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 103, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 200 */ { kind: 'when', file, line: 254, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 202 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 93, column: 8, text: 'phase == Acting' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 98, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'phase == Acting' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 109, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 43, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 46, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 48, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 80, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 81, column: 8, text: 'without != inGracePeriod' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3631,7 +2868,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:353 */
+/** spec/cluster/controller.mu:66 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3641,6 +2878,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | AllKnowSatellites
     | QuorumChanged
     | Announced
+    | Finished
+    | FencingOver
     | Clock
     | ShareNodelist
     | Obey
@@ -3655,9 +2894,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | RemoteRetires
     | Proceed
     | Ask
-    | Answer
-    | Finished
-    | FencingOver,
+    | Answer,
   emits: Announce
     | Execute
     | Serving
@@ -3684,7 +2921,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'c83638e809ff6f06b3ba24719e1c0afa7b1fe8cac0544ac0b1bb5f767a65db46',
+  hash: 'ef29f78556904638875537e703aa70849a6fa9d62ecea1422e53177861274223',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -3702,6 +2939,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AllKnowSatellitesShape,
     QuorumChangedShape,
     AnnouncedShape,
+    FinishedShape,
+    FencingOverShape,
     ClockShape,
     ShareNodelistShape,
     ObeyShape,
@@ -3717,8 +2956,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ProceedShape,
     AskShape,
     AnswerShape,
-    FinishedShape,
-    FencingOverShape,
   ],
   sends: [],
   emits: [

@@ -5,7 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { isOnline } from '../cluster/peers.ts'
-import { decided } from '../cluster/steps.ts'
+import { runScheduler } from '../cluster/steps.ts'
 import { dependencies, dependents, mayHave } from '../cluster/ticket-loss.ts'
 import type { Cib, NodeEntry, Ticket } from '../policy/cib.ts'
 import type { Work_ } from '../policy/state.ts'
@@ -58,7 +58,7 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   if (size(dependencies(cib)) === 0) {
     return departure
   }
-  const work = decided(cib).work
+  const work = runScheduler(cib).work
   for (const t of dependencies(cib).items) {
     const names = dependents(cib, t)
     if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '22:40'), names)) {

@@ -43,15 +43,15 @@ export type Edit = Rec & {
   readonly remark: Remark
 }
 
-/** The record that the edit with this token produced this epoch. (spec/cluster/edits.mu:22) */
+/** The record that the edit with this token produced this epoch. (spec/cluster/edits.mu:29) */
 export type Receipt = Rec & { readonly token: string; readonly epoch: number }
 
-/** spec/cluster/edits.mu:23 */
+/** spec/cluster/edits.mu:30 */
 export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: Remark }
 
 /**
  * `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
- * configuration, so the two always agree. `history` lists the newest edit first. (spec/cluster/edits.mu:27)
+ * configuration, so the two always agree. `history` lists the newest edit first. (spec/cluster/edits.mu:34)
  */
 export type EditLog = Rec & { readonly receipts: SortedMap<NodeId, Receipt>; readonly history: List<HistoryEntry> }
 
@@ -132,7 +132,7 @@ export const longestHistory: number = 100
 
 export const mostHistoryBytes: number = 1000000
 
-/** spec/cluster/edits.mu:33 */
+/** spec/cluster/edits.mu:40 */
 export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
   const receipt = get(log.receipts, origin)
   if (receipt !== null) return receipt.token === edit.token
@@ -141,13 +141,13 @@ export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
 
 /**
  * Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
- * (spec/cluster/edits.mu:39)
+ * (spec/cluster/edits.mu:46)
  */
-export function logged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
+export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
   let history: List<HistoryEntry> = List.of<HistoryEntry>(HistoryEntry$({ epoch, origin, remark: edit.remark }))
   let bytes: number = 0
-  for (const entry of take(log.history, int(longestHistory - 1, '42:34')).items) {
-    bytes = int(bytes + entry.remark.bytes, '43:14')
+  for (const entry of take(log.history, int(longestHistory - 1, '49:34')).items) {
+    bytes = int(bytes + entry.remark.bytes, '50:14')
     if (bytes <= mostHistoryBytes) {
       history = append(history, entry)
     }

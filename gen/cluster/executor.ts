@@ -39,6 +39,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Released, ReleasedShape } from '../cluster/controller.ts'
 import {
   type CancelRecurring,
   CancelRecurringShape,
@@ -52,13 +53,11 @@ import {
   FinishedShape,
   type Planned,
   PlannedShape,
-  type Released,
-  ReleasedShape,
   type Run,
   RunShape,
   type Settles,
   SettlesShape,
-} from '../cluster/controller.ts'
+} from '../cluster/messages.ts'
 import {
   type Ending,
   type Instance,
@@ -68,7 +67,7 @@ import {
   failed,
   sameResource,
 } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recovery.ts'
+import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
 
 /**
  * The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
@@ -86,7 +85,7 @@ const { delay, int, valueAt } = partialOps(file)
 
 /**
  * Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
- * (spec/cluster/executor.mu:15)
+ * (spec/cluster/executor.mu:16)
  */
 export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
 
@@ -103,40 +102,40 @@ const Run$ = maker<Run>('kind', 'job', 'notice')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const Released$ = maker<Released>('kind')
 
-/** spec/cluster/executor.mu:17 */
-export function subject(job: Job): Instance {
+/** spec/cluster/executor.mu:18 */
+export function instanceOfJob(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:21 */
-export function beside(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
-  return get(jobs, subject(job)) ?? List.of<Job>()
+/** spec/cluster/executor.mu:22 */
+export function jobsOfInstance(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
+  return get(jobs, instanceOfJob(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:22 */
-export function replaced(
+/** spec/cluster/executor.mu:23 */
+export function withJobs(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
   now: List<Job>,
 ): SortedMap<Instance, List<Job>> {
   return size(now) === 0
-    ? dropKeys(jobs, setOf<Instance>([subject(job)]))
-    : merge(jobs, mapOf<Instance, List<Job>>([[subject(job), now]]))
-}
-
-/** spec/cluster/executor.mu:24 */
-export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
-  return beside(jobs, job).items.some(j => same(j, job))
+    ? dropKeys(jobs, setOf<Instance>([instanceOfJob(job)]))
+    : merge(jobs, mapOf<Instance, List<Job>>([[instanceOfJob(job), now]]))
 }
 
 /** spec/cluster/executor.mu:25 */
-export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
-  return replaced(jobs, job, append(beside(jobs, job), job))
+export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
+  return jobsOfInstance(jobs, job).items.some(j => same(j, job))
 }
 
 /** spec/cluster/executor.mu:26 */
+export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
+  return withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
+}
+
+/** spec/cluster/executor.mu:27 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
-  return replaced(jobs, job, new List<Job>(beside(jobs, job).items.filter(j => !same(j, job))))
+  return withJobs(jobs, job, new List<Job>(jobsOfInstance(jobs, job).items.filter(j => !same(j, job))))
 }
 
 export interface ExecutorConfig {}
@@ -206,22 +205,22 @@ function react(name: string): Reaction<ExecutorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:46 */
+/** spec/cluster/executor.mu:47 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
     15,
     merge(
-      noticesOn(transition, host),
+      recoveryHintsOn(transition, host),
       keepPairs(state.notices, (j, n) => has_(state.running, j) || has_(state.queue, j)),
     ),
   )
-  for (const [job, notice] of pairs(givenUp(transition, host, state.promised))) {
+  for (const [job, notice] of pairs(settlingStopsDue(transition, host, state.promised))) {
     settle(x, job, notice)
   }
 }
 
-/** spec/cluster/executor.mu:51 */
+/** spec/cluster/executor.mu:52 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
   state.notices = x.wrote(16, put(state.notices, job, notice))
@@ -229,43 +228,43 @@ function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
 
 /**
  * A non-recurring action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
- * (spec/cluster/executor.mu:54)
+ * (spec/cluster/executor.mu:55)
  */
 function onExecute(x: ExecutorWork, { job, action }: Execute): void {
   const { state } = x
   if (x.asked(17, job.interval > 0)) {
     state.recurring = x.wrote(
       18,
-      replaced(state.recurring, job, toList(union(toSet(beside(state.recurring, job)), setOf<Job>([job])))),
+      withJobs(state.recurring, job, toList(union(toSet(jobsOfInstance(state.recurring, job)), setOf<Job>([job])))),
     )
   } else if (x.asked(19, action >= 0 && !among<string>(job.task, 'notify', 'reload-agent'))) {
-    rest(x, beside(state.recurring, job))
+    cancelRecurring(x, jobsOfInstance(state.recurring, job))
   }
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:62 */
+/** spec/cluster/executor.mu:63 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
-  rest(x, new List<Job>(beside(state.recurring, job).items.filter(j => j.interval === job.interval)))
+  cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:65 */
+/** spec/cluster/executor.mu:66 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:87 */
+/** spec/cluster/executor.mu:88 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
   if (!x.asked(20, has_(state.running, job))) return x.refuse(20) // the operation is not running
   state.running = x.wrote(21, minus(state.running, job))
-  concluded(x, job, ending)
+  updateAnnouncedRestarts(x, job, ending)
   report(x, job, ending)
-  const next = first(beside(state.queue, job))
+  const next = first(jobsOfInstance(state.queue, job))
   matched: {
     if (next !== null) {
-      if (x.asked(22, size(beside(state.running, job)) === 0)) {
+      if (x.asked(22, size(jobsOfInstance(state.running, job)) === 0)) {
         state.queue = x.wrote(23, minus(state.queue, next))
         run(x, next)
         break matched
@@ -278,22 +277,22 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:107 */
+/** spec/cluster/executor.mu:108 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(24, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:122 */
+/** spec/cluster/executor.mu:123 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
-  if (!x.asked(25, promises(x, job))) return x.refuse(25) // the stop announced no local restart
+  if (!x.asked(25, announcesRestart(x, job))) return x.refuse(25) // the stop announced no local restart
   state.promised = x.wrote(26, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:68) */
-function rest(x: ExecutorWork, jobs: List<Job>): void {
+/** Cancels recurring operations. (spec/cluster/executor.mu:69) */
+function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
     x.cancel(again(job))
@@ -302,10 +301,10 @@ function rest(x: ExecutorWork, jobs: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:76 */
+/** spec/cluster/executor.mu:77 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
-  if (x.asked(2, beside(state.running, job).items.some(j => !gives(j, job)))) {
+  if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
     state.queue = x.wrote(3, plus(state.queue, job))
   } else {
     state.running = x.wrote(4, plus(state.running, job))
@@ -315,19 +314,19 @@ function run(x: ExecutorWork, job: Job): void {
 
 /**
  * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:100)
+ * (spec/cluster/executor.mu:101)
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== 'settle')) return // the result of a settling stop is not recorded
   if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
   if (x.asked(7, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '103:46'), '103:27'))
+    x.arm(again(job), delay(int(job.interval * 1, '104:48'), '104:27'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:111 */
+/** spec/cluster/executor.mu:112 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -338,11 +337,11 @@ function release(x: ExecutorWork): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:128)
+ * (spec/cluster/executor.mu:129)
  */
-function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
+function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
-  if (x.asked(10, job.task === 'start' && !failed(job, ending) || job.task === 'stop' && !promises(x, job))) {
+  if (x.asked(10, job.task === 'start' && !failed(job, ending) || job.task === 'stop' && !announcesRestart(x, job))) {
     state.promised = x.wrote(11, only(state.promised, j => !sameResource(j, job)))
   }
   state.notices = x.wrote(12, dropKeys(state.notices, setOf<Job>([job])))
@@ -350,7 +349,7 @@ function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:136)
+ * (spec/cluster/executor.mu:137)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
@@ -362,15 +361,15 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:85)
+ * (spec/cluster/executor.mu:86)
  */
-function gives(current: Job, next: Job): boolean {
+function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:120) */
-function promises({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '120:58').planned === 'Local'
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:121) */
+function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '121:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -380,33 +379,33 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 71, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 72, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 77, column: 8, text: 'exists j in beside(running, job): not gives(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 78, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 80, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 101, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
-  /* 6 */ { kind: 'when', file, line: 102, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
-  /* 7 */ { kind: 'if', file, line: 103, column: 8, text: 'job.interval > 0' },
-  /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 113, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 129, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
-  /* 11 */ { kind: 'assign', file, line: 130, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 132, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 138, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 139, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 15 */ { kind: 'assign', file, line: 47, column: 5, text: 'notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 16 */ { kind: 'assign', file, line: 51, column: 29, text: 'notices[job] := notice', field: 'notices' },
-  /* 17 */ { kind: 'if', file, line: 55, column: 8, text: 'job.interval > 0' },
-  /* 18 */ { kind: 'assign', file, line: 56, column: 7, text: 'recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))', field: 'recurring' },
-  /* 19 */ { kind: 'if', file, line: 57, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
-  /* 20 */ { kind: 'when', file, line: 88, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
-  /* 21 */ { kind: 'assign', file, line: 89, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 22 */ { kind: 'where', file, line: 92, column: 52, text: 'beside(running, job) == []' },
-  /* 23 */ { kind: 'assign', file, line: 93, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 24 */ { kind: 'assign', file, line: 108, column: 5, text: 'draining := true', field: 'draining' },
-  /* 25 */ { kind: 'when', file, line: 123, column: 10, text: 'promises(job)', reason: 'the stop announced no local restart' },
-  /* 26 */ { kind: 'assign', file, line: 124, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 72, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 73, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 78, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 79, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 81, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 102, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
+  /* 6 */ { kind: 'when', file, line: 103, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
+  /* 7 */ { kind: 'if', file, line: 104, column: 8, text: 'job.interval > 0' },
+  /* 8 */ { kind: 'when', file, line: 113, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 114, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 130, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job)' },
+  /* 11 */ { kind: 'assign', file, line: 131, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 133, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 139, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 140, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 48, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 16 */ { kind: 'assign', file, line: 52, column: 34, text: 'notices[job] := notice', field: 'notices' },
+  /* 17 */ { kind: 'if', file, line: 56, column: 8, text: 'job.interval > 0' },
+  /* 18 */ { kind: 'assign', file, line: 57, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
+  /* 19 */ { kind: 'if', file, line: 58, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
+  /* 20 */ { kind: 'when', file, line: 89, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
+  /* 21 */ { kind: 'assign', file, line: 90, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 22 */ { kind: 'where', file, line: 93, column: 60, text: 'jobsOfInstance(running, job) == []' },
+  /* 23 */ { kind: 'assign', file, line: 94, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 24 */ { kind: 'assign', file, line: 109, column: 5, text: 'draining := true', field: 'draining' },
+  /* 25 */ { kind: 'when', file, line: 124, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 26 */ { kind: 'assign', file, line: 125, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -427,7 +426,7 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:28 */
+/** spec/cluster/executor.mu:29 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned | Noticed | Execute | CancelRecurring | Ended | Drain | Settles,
   emits: Run | Finished | Released,
@@ -436,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '5f8f6b203c0aad25ffb1afcea8ac68f35ab0fcb3907bc329878bf9c581859ad3',
+  hash: '63005f2721fc7b63b527931ad2d46da91147ff89eeecb1f633e612f9c5f8ea3f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -34,6 +34,9 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
+import { type FencingFailed, FencingFailedShape } from '../cluster/fence-scheduler.ts'
+import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
@@ -44,10 +47,7 @@ import {
   FencingOrderedShape,
   type Obey,
   ObeyShape,
-} from '../cluster/controller.ts'
-import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
-import { type FencingFailed, FencingFailedShape } from '../cluster/fence-scheduler.ts'
-import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
+} from '../cluster/messages.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
@@ -336,7 +336,7 @@ const sites: readonly Site[] = [
   /* 6 */ { kind: 'assign', file, line: 49, column: 5, text: 'origins[node] := origin', field: 'origins' },
   /* 7 */ { kind: 'if', file, line: 50, column: 8, text: 'origin == self' },
   /* 8 */ { kind: 'assign', file, line: 50, column: 25, text: 'awaited[node] := request.action', field: 'awaited' },
-  /* 9 */ { kind: 'assign', file, line: 52, column: 21, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
+  /* 9 */ { kind: 'assign', file, line: 52, column: 28, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
   /* 10 */ { kind: 'when', file, line: 55, column: 10, text: 'done', reason: 'the next member tries' },
   /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'selfReset in succeeded' },
   /* 12 */ { kind: 'if', file, line: 63, column: 8, text: 'fencers[0] == self' },
@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'e3ce29ee069836259cb164bc462857d55db2161fae3e4af9dda8f20d83c4d0d8',
+  hash: 'b8bf83d6dd5697ec257c677503d37b2c67c06a588c4e0598e80371482acd0c75',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -38,17 +38,6 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import {
-  type Announce,
-  AnnounceShape,
-  type Announced,
-  AnnouncedShape,
-  type CibWord,
-  type FencingNeeded,
-  FencingNeededShape,
-  type FencingOrdered,
-  FencingOrderedShape,
-} from '../cluster/controller.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
@@ -64,6 +53,17 @@ import {
   type Request,
   RequestShape,
 } from '../cluster/fencer.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  type FencingNeeded,
+  FencingNeededShape,
+  type FencingOrdered,
+  FencingOrderedShape,
+} from '../cluster/messages.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -450,7 +450,7 @@ const sites: readonly Site[] = [
   /* 22 */ { kind: 'where', file, line: 116, column: 32, text: 'node in keys(ordered)' },
   /* 23 */ { kind: 'assign', file, line: 117, column: 9, text: 'needed := needed - { node }', field: 'needed' },
   /* 24 */ { kind: 'where', file, line: 120, column: 34, text: 'not done' },
-  /* 25 */ { kind: 'where', file, line: 121, column: 34, text: 'Some(ring) == formed' },
+  /* 25 */ { kind: 'where', file, line: 121, column: 39, text: 'Some(ring) == formed' },
   /* 26 */ { kind: 'assign', file, line: 123, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
 ]
 
@@ -477,7 +477,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: '1ab0284a5c29abf084c516d7b694982e78739b279733e63c2b6bb1d904d502fc',
+  hash: '5602539facf086ff5a154f989351b72cd15f7b4bd1aaa46434b2756b627ea4f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

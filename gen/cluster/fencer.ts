@@ -405,7 +405,7 @@ function onRegular(x: FencerWork, { members }: Regular): void {
     if (x.asked(15, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
         16,
-        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '77:56'), { void: true })),
+        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '77:65'), { void: true })),
       )
     }
   }
@@ -718,9 +718,9 @@ const sites: readonly Site[] = [
   /* 12 */ { kind: 'if', file, line: 212, column: 8, text: 'answers' },
   /* 13 */ { kind: 'assign', file, line: 212, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
   /* 14 */ { kind: 'assign', file, line: 74, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 15 */ { kind: 'if', file, line: 77, column: 10, text: 'node in members or not members subset heard' },
-  /* 16 */ { kind: 'assign', file, line: 77, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 17 */ { kind: 'assign', file, line: 79, column: 5, text: 'heard := members', field: 'heard' },
+  /* 15 */ { kind: 'if', file, line: 77, column: 10, text: 'node in members or not members subset currentMembers' },
+  /* 16 */ { kind: 'assign', file, line: 77, column: 65, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 17 */ { kind: 'assign', file, line: 79, column: 5, text: 'currentMembers := members', field: 'heard' },
   /* 18 */ { kind: 'when', file, line: 85, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
   /* 19 */ { kind: 'assign', file, line: 86, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
   /* 20 */ { kind: 'if', file, line: 87, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'cf70a4794640a59fa77b5cceaa7b0f46fdedd0b758e508a28eb18f3fe6acd180',
+  hash: '8c1adefa22527bc66d42078c94822de3e95b7f77b288eb9490ea1bbb1396b9fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

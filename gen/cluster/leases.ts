@@ -50,8 +50,8 @@ import {
   SynchronizedShape,
   type TicketsAre,
   TicketsAreShape,
-  earlier,
-} from '../cluster/controller.ts'
+  precedes,
+} from '../cluster/messages.ts'
 import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
 /**
@@ -71,7 +71,7 @@ import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 const file = 'spec/cluster/leases.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:17) */
+/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:18) */
 export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
 
 export const LeaseExpiredShape: RecordShape = {
@@ -163,7 +163,7 @@ function react(name: string): Reaction<LeasesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/leases.mu:36 */
+/** spec/cluster/leases.mu:37 */
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
   state.position = x.wrote(10, Place$({ ring, index: 0 }))
@@ -171,7 +171,7 @@ function onRegular(x: LeasesWork, { ring }: Regular): void {
 
 /**
  * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
- * (spec/cluster/leases.mu:39)
+ * (spec/cluster/leases.mu:40)
  */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
@@ -186,7 +186,7 @@ function onSynchronized(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:48 */
+/** spec/cluster/leases.mu:49 */
 function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   const { state } = x
   matched: {
@@ -211,23 +211,23 @@ function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   }
 }
 
-/** spec/cluster/leases.mu:73 */
+/** spec/cluster/leases.mu:75 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
   if (!x.asked(16, order.kind === 'LeaseTicket')) return x.refuse(16) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '75:5'))
+    x.arm(expires(ticket), delay(validFor, '77:5'))
   } else {}
 }
 
-/** spec/cluster/leases.mu:78 */
+/** spec/cluster/leases.mu:80 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor, standby } = order
     grant(x, ticket, standby, true)
     if (x.asked(17, from2 !== self)) {
-      x.arm(expires(ticket), delay(validFor, '82:27'))
+      x.arm(expires(ticket), delay(validFor, '84:27'))
     }
     if (x.asked(18, !has(state.armed, expires(ticket)))) {
       expire(x, ticket)
@@ -244,14 +244,14 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:108 */
+/** spec/cluster/leases.mu:110 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
 /**
  * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
- * (spec/cluster/leases.mu:57)
+ * (spec/cluster/leases.mu:58)
  */
 function mergeOfLeases(
   x: LeasesWork,
@@ -265,7 +265,7 @@ function mergeOfLeases(
       state.revocations,
       keepPairs(
         theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '59:101'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '61:92'), p),
       ),
     ),
   )
@@ -277,7 +277,7 @@ function mergeOfLeases(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || earlier(valueAt(state.grants, t2, '61:81').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '63:82').place, g.place),
         ),
       ),
     ),
@@ -288,7 +288,7 @@ function mergeOfLeases(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !earlier(g2.place, valueAt(state.grants, t3, '64:95').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '66:96').place),
       ),
     ),
   )
@@ -296,39 +296,39 @@ function mergeOfLeases(
   publish(x)
 }
 
-/** spec/cluster/leases.mu:71 */
+/** spec/cluster/leases.mu:73 */
 function publish(x: LeasesWork): void {
   const { state } = x
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:94 */
+/** spec/cluster/leases.mu:96 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '95:23') }))
+  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '97:23') }))
   state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:100 */
+/** spec/cluster/leases.mu:102 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
     6,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '102:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '104:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:109 */
+/** spec/cluster/leases.mu:111 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '110:35').leased)) return
+  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '112:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -336,17 +336,17 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '112:76').place,
+      place: valueAt(state.held, ticket, '114:76').place,
     }),
   }))
   state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:69) */
+/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:71) */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '70:73'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '72:74'), g.place),
   )
 }
 
@@ -357,26 +357,26 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or earlier(revocations[t], p) }', field: 'revocations' },
-  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) } )', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })', field: 'held' },
-  /* 3 */ { kind: 'assign', file, line: 65, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 4 */ { kind: 'assign', file, line: 95, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 5 */ { kind: 'assign', file, line: 96, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 6 */ { kind: 'if', file, line: 102, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 7 */ { kind: 'assign', file, line: 103, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 110, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 9 */ { kind: 'assign', file, line: 113, column: 5, text: 'held := held - { ticket }', field: 'held' },
-  /* 10 */ { kind: 'assign', file, line: 36, column: 22, text: 'position := Place(ring: ring, index: 0)', field: 'position' },
-  /* 11 */ { kind: 'assign', file, line: 40, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 12 */ { kind: 'assign', file, line: 41, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 13 */ { kind: 'if', file, line: 43, column: 8, text: 'held != {} or revoked != {}' },
-  /* 14 */ { kind: 'where', file, line: 50, column: 51, text: 'ring == position.ring' },
-  /* 15 */ { kind: 'where', file, line: 51, column: 42, text: 'ring == position.ring' },
-  /* 16 */ { kind: 'when', file, line: 74, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 17 */ { kind: 'if', file, line: 82, column: 12, text: 'from != self' },
-  /* 18 */ { kind: 'if', file, line: 83, column: 12, text: 'not armed(expires(ticket))' },
-  /* 19 */ { kind: 'if', file, line: 85, column: 49, text: 'granted' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
+  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 66, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 3 */ { kind: 'assign', file, line: 67, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 6 */ { kind: 'if', file, line: 104, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 7 */ { kind: 'assign', file, line: 105, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 9 */ { kind: 'assign', file, line: 115, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 10 */ { kind: 'assign', file, line: 37, column: 22, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
+  /* 11 */ { kind: 'assign', file, line: 41, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 12 */ { kind: 'assign', file, line: 42, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 13 */ { kind: 'if', file, line: 44, column: 8, text: 'held != {} or revoked != {}' },
+  /* 14 */ { kind: 'where', file, line: 51, column: 58, text: 'ring == position.ring' },
+  /* 15 */ { kind: 'where', file, line: 52, column: 42, text: 'ring == position.ring' },
+  /* 16 */ { kind: 'when', file, line: 76, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 17 */ { kind: 'if', file, line: 84, column: 12, text: 'from != self' },
+  /* 18 */ { kind: 'if', file, line: 85, column: 12, text: 'not armed(expires(ticket))' },
+  /* 19 */ { kind: 'if', file, line: 87, column: 49, text: 'granted' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -392,7 +392,7 @@ const rules: Rules<LeasesConfig, LeasesState> = {
   draft: (before, write) => produce<LeasesState, Open<LeasesState>>(before, write),
 }
 
-/** spec/cluster/leases.mu:19 */
+/** spec/cluster/leases.mu:20 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
   hears: Regular | Synchronized | Announced | Ask | Obey,
   emits: TicketsAre | LeaseExpired | Announce,
@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'd35bd8f655a3c5a27aa9462b4454979d18814c5d5f945d9e72bfebad3c51bb7f',
+  hash: 'fb3d37074fd9d82af8fcff1acfa1c9354fdff3854e81abbaae00e70ba24481b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -29,14 +29,14 @@ import {
   type Own,
   isObsolete,
   mayRun,
+  nodeHistoryOf,
   outcomesOf,
-  outdated,
-  ownOf,
-  raised,
+  valueOne,
   withOutcomes,
+  withOutdatedParameters,
 } from '../cluster/outcomes.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { type Deed, type Step, hostOf, jobOf, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { type Deed, type Step, hostOf, jobOf, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { recurring } from '../policy/actions/actions.ts'
 import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
@@ -59,7 +59,7 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:129)
+ * (spec/cluster/migration.mu:135)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -77,14 +77,14 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:19 */
+/** spec/cluster/migration.mu:20 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => truth(b.values, 'allow-migrate', false))
 }
 
 /**
  * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:22)
+ * (spec/cluster/migration.mu:23)
  */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
@@ -93,13 +93,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '28:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '28:94').meta)))
-    ).map(e => itemAt(cib.resources, e, '26:5').name),
+      e => itemAt(cib.resources, e, '29:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '29:94').meta)))
+    ).map(e => itemAt(cib.resources, e, '27:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:32 */
+/** spec/cluster/migration.mu:33 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -111,7 +111,7 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:38)
+ * (spec/cluster/migration.mu:39)
  */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
@@ -119,19 +119,19 @@ export function isReprobe(step: Step): boolean {
 
 /**
  * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:41)
+ * (spec/cluster/migration.mu:42)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '44:7').unclean &&
+      h => itemAt(work.hosts, h, '45:7').unclean &&
         !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:48)
+ * successors are dropped instead. (spec/cluster/migration.mu:49)
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -157,15 +157,15 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '61:11').name) && !itemAt(work.resources, r, '61:53').removed
+      r => has(doubted, itemAt(work.resources, r, '62:11').name) && !itemAt(work.resources, r, '62:53').removed
     ).map(r => jobOf(work, r, 'monitor', recurring(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '65:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '66:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
-    const ahead = keepPairs(keepKeys(early, own), (i, s3) => probed(s3) !== null || taskOf(s3) === 'stop')
+    const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === 'stop')
     for (const h of indices(work.hosts).items) {
       if (seemsInactive(work, h, probe, ahead) && !isArriving(work, h, probe)) {
         steps = put(
@@ -182,17 +182,17 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '74:38'), { after: union(valueAt(steps, a, '74:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '80:38'), { after: union(valueAt(steps, a, '80:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '75:15')
+        id3 = int(id3 + 1, '81:15')
       }
     }
   }
   return steps
 }
 
-/** spec/cluster/migration.mu:82 */
+/** spec/cluster/migration.mu:88 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -208,20 +208,20 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:92)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:98)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '93:10').online || itemAt(work.hosts, host, '93:37').unclean) {
+  if (!itemAt(work.hosts, host, '99:10').online || itemAt(work.hosts, host, '99:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '94:35')), probe)
+  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '100:43')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:100)
+ * (spec/cluster/migration.mu:106)
  */
 export function isArriving(work: Work_, host: number, probe: Job): boolean {
   return work.resources.items.some(
@@ -231,7 +231,7 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 
 /**
  * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
- * paused. (spec/cluster/migration.mu:109)
+ * paused. (spec/cluster/migration.mu:115)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
@@ -244,7 +244,7 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:115)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:121)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -255,11 +255,14 @@ export function withSafeMigrations(cib: Cib): Cib {
     barred = migratable(cib)
   }
   for (const node2 of cib.nodes.items) {
-    barred = union(barred, setOf<string>(ownOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)))
+    barred = union(
+      barred,
+      setOf<string>(nodeHistoryOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)),
+    )
   }
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
-    values: mapOf<string, Value>([['allow-migrate', alter(raised, { text: 'false', truth: false })]]),
+    values: mapOf<string, Value>([['allow-migrate', alter(valueOne, { text: 'false', truth: false })]]),
   })
   return alter(cib, {
     resources: new List<ResourceEntry>(
@@ -270,34 +273,35 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:132) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:138) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '134:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '140:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:138 */
+/** spec/cluster/migration.mu:144 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, current(work, r) ?? 0, '139:17').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '139:76').place ?? 0, '139:65').name,
+    source: itemAt(work.hosts, current(work, r) ?? 0, '145:17').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '145:76').place ?? 0, '145:65').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:142)
+ * (spec/cluster/migration.mu:148)
  */
-export function routed(own: Own, job: Job, route: Route, cib: Cib): Own {
+export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(
-    n => n.name === route.source && ownOf(n).histories.items.some(h => h.name === job.name && isObsolete(h, cib))
+    n => n.name === route.source &&
+      nodeHistoryOf(n).histories.items.some(h => h.name === job.name && isObsolete(h, cib))
   )
   const outcomes = new List<Outcome>(
     outcomesOf(own, job).items.map(o => o.status === -1 ? alter(o, { source: route.source, target: route.target }) : o),
   )
   const now = withOutcomes(own, job, outcomes)
-  return old ? outdated(now, setOf<string>([job.name])) : now
+  return old ? withOutdatedParameters(now, setOf<string>([job.name])) : now
 }

@@ -298,7 +298,7 @@ function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   state.joined = x.wrote(12, members)
   state.snapshots = x.wrote(13, emptyMap<NodeId, Snapshot>())
   state.roster = x.wrote(14, null)
-  reach(x)
+  updatePeers(x)
 }
 
 /** spec/cluster/nodelist.mu:67 */
@@ -322,7 +322,7 @@ function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): voi
     21,
     size(now.ids) === 0 ? emptySet<NodeId>() : without(union(state.delisted, before2.ids), now.ids),
   )
-  reach(x)
+  updatePeers(x)
   share(x)
 }
 
@@ -360,7 +360,7 @@ function share(x: NodelistWork): void {
  * Updates the transport's peers. A delisted member stays a peer until it leaves, because cutting it off would get it fenced.
  * (spec/cluster/nodelist.mu:88)
  */
-function reach(x: NodelistWork): void {
+function updatePeers(x: NodelistWork): void {
   const { state } = x
   const peers = union(state.listing.ids, intersect(state.reached, state.joined))
   // they stay
@@ -550,7 +550,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: 'eedf2bd356eba0670f9181b24e84c5d36b4ad01c234653382001a305a479e882',
+  hash: 'b429f40d7c694367e690afb50d34c0f1192f2b03311a325a5367226c88940fc8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -156,16 +156,16 @@ const Instance$ = maker<Instance>('name', 'number')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 
-export const untouched: Own = Own$({
+export const emptyHistory: Own = Own$({
   transient: List.of<Block>(),
   failures: List.of<Failures>(),
   histories: List.of<History>(),
 })
 
-export const raised: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
+export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
 /** spec/cluster/outcomes.mu:39 */
-export function ownOf(node: NodeEntry): Own {
+export function nodeHistoryOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
     failures: node.failures,
@@ -234,7 +234,7 @@ export function sorted(own: Own): Own {
  * The index after the last history whose name is at most `name`, by binary search.
  * (spec/cluster/outcomes.mu:90)
  */
-export function placeBehind(histories: List<History>, name2: string): number {
+export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
@@ -253,7 +253,7 @@ export function placeBehind(histories: List<History>, name2: string): number {
  * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
  * (spec/cluster/outcomes.mu:101)
  */
-export function placeOf(histories: List<History>, job: Job, behind: number): number {
+export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
   let at2: number = int(behind - 1, '102:12')
   const limit = behind
   for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '103:21').name === job.name; turn++) {
@@ -272,8 +272,8 @@ export function placeOf(histories: List<History>, job: Job, behind: number): num
  */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   let histories: List<History> = own.histories
-  const behind = placeBehind(histories, job.name)
-  const at2 = placeOf(histories, job, behind)
+  const behind = upperBoundOf(histories, job.name)
+  const at2 = historyIndexOf(histories, job, behind)
   const mine = History$({
     name: job.name,
     number: job.number,
@@ -301,7 +301,7 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
 
 /** spec/cluster/outcomes.mu:134 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
-  const at2 = placeOf(own.histories, job, placeBehind(own.histories, job.name))
+  const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0 ? List.of<Outcome>() : itemAt(own.histories, at2, '136:33').outcomes
 }
 
@@ -309,7 +309,7 @@ export function outcomesOf(own: Own, job: Job): List<Outcome> {
  * Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
  * until its resource is stopped counts as one failure. (spec/cluster/outcomes.mu:141)
  */
-export function isNews(own: Own, job: Job, ending: Ending): boolean {
+export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
   const outcomes = outcomesOf(own, job)
   const before2 = first(new List<Outcome>(outcomes.items.filter(o => replaces(o, job))))
   if (before2 !== null) return before2.status === -1 || failed(job, ending)
@@ -320,7 +320,7 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
  * Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
  * (spec/cluster/outcomes.mu:150)
  */
-export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
+export function withInheritedMark(own: Own, job: Job, now: Outcome): Outcome {
   const before2 = new List<Outcome>(
     outcomesOf(own, job).items.filter(o => replaces(o, job) && o.parameters === 'Restarting'),
   )
@@ -330,14 +330,14 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
     !mayRun(before2)) {
     return now
   }
-  return restarting(now)
+  return withOutdatedMark(now)
 }
 
 /**
  * Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
  * recorded as a start, which leaves the same role. (spec/cluster/outcomes.mu:163)
  */
-export function restarting(o: Outcome): Outcome {
+export function withOutdatedMark(o: Outcome): Outcome {
   return alter(o, {
     parameters: 'Restarting',
     task: o.task === 'demote' && o.status === 0 && o.code === 0 ? 'start' : o.task,
@@ -353,7 +353,7 @@ export function cancelsMonitors(job: Job): boolean {
  * Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
  * (spec/cluster/outcomes.mu:172)
  */
-export function begun(own: Own, job: Job): Own {
+export function withPendingOperation(own: Own, job: Job): Own {
   return job.task === 'notify'
     ? own
     : job.task === 'reload-agent'
@@ -365,7 +365,7 @@ export function begun(own: Own, job: Job): Own {
               new List<Outcome>(
                 outcomesOf(own, job).items.filter(o => !replaces(o, job) && (!cancelsMonitors(job) || o.status !== -1)),
               ),
-              inheriting(own, job, outcome(job, -1, -1, 0, false)),
+              withInheritedMark(own, job, outcome(job, -1, -1, 0, false)),
             ),
           )
 }
@@ -374,12 +374,12 @@ export function begun(own: Own, job: Job): Own {
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
  * does. (spec/cluster/outcomes.mu:187)
  */
-export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
+export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
     return own
   }
   if (job.task === 'reload-agent') {
-    return reloaded(own, job, ending)
+    return withReloadResult(own, job, ending)
   }
   const queued = new List<Outcome>(
     outcomesOf(own, job).items.filter(o => replaces(o, job) && o.status === -1 && o.task !== job.task),
@@ -387,7 +387,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (size(queued) !== 0) {
     return own
   }
-  const result = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  const result = withInheritedMark(own, job, outcome(job, ending.status, ending.code, ending.at, false))
   const now = withRoute(result, outcomesOf(own, job))
   if (isProbe(job) && now.parameters === 'Restarting' && !mayRun(List.of<Outcome>(now))) {
     return alter(own, {
@@ -409,14 +409,14 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
     job,
     job.interval === 0 ? concat(past, List.of<Outcome>(failure, now)) : append(past, failure),
   )
-  return counted(seen, job, ending, job.task === 'stop' || job.task === 'start' && fatal)
+  return withFailureCounted(seen, job, ending, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
  * (spec/cluster/outcomes.mu:215)
  */
-export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
+export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '216:16')
   const now = Failures$({
     name: job.name,
@@ -443,7 +443,7 @@ export function isOf(f: Failures, job: Job): boolean {
  * Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
  * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:235)
  */
-export function reloaded(own: Own, job: Job, ending: Ending): Own {
+export function withReloadResult(own: Own, job: Job, ending: Ending): Own {
   const all = outcomesOf(own, job)
   const current = !failed(job, ending) && all.items.some(o => o.task === job.task && o.parameters === 'Same')
   return withOutcomes(
@@ -471,7 +471,7 @@ export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
 }
 
 /** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:260) */
-export function forgiven(own: Own, name2: string): Own {
+export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
     histories: new List<History>(
@@ -483,12 +483,12 @@ export function forgiven(own: Own, name2: string): Own {
 }
 
 /** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:270) */
-export function outdated(own: Own, names: SortedSet<string>): Own {
+export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
       own.histories.items.map(
         h => has(names, h.name)
-          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => restarting(o))) })
+          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => withOutdatedMark(o))) })
           : h
       ),
     ),
@@ -499,7 +499,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
  * (spec/cluster/outcomes.mu:279)
  */
-export function forgotten(own: Own, name2: string): Own {
+export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
     histories: new List<History>(own.histories.items.filter(h => h.name !== name2)),
@@ -510,15 +510,20 @@ export function forgotten(own: Own, name2: string): Own {
  * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
  * (spec/cluster/outcomes.mu:286)
  */
-export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
-  return erased(own, names, spared(own, names, pinned, cib))
+export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
+  return withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
 }
 
 /**
  * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
  * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:290)
  */
-export function spared(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): SortedSet<Instance> {
+export function keptByCleanup(
+  own: Own,
+  names: SortedSet<string>,
+  pinned: SortedSet<string>,
+  cib: Cib,
+): SortedSet<Instance> {
   return setOf<Instance>(
     own.histories.items.filter(
       h => has(names, h.name) && (isObsolete(h, cib) || has(pinned, h.name) && runs(h.outcomes))
@@ -530,7 +535,7 @@ export function spared(own: Own, names: SortedSet<string>, pinned: SortedSet<str
  * Deletes the fail counts of these resources, and their histories except for the `kept` instances.
  * (spec/cluster/outcomes.mu:297)
  */
-export function erased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
+export function withHistoriesErased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => !has(names, f.name))),
     histories: new List<History>(
@@ -568,7 +573,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
 }
 
 /** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:325) */
-export function unwatched(own: Own, job: Job): Own {
+export function withoutMonitor(own: Own, job: Job): Own {
   return withOutcomes(
     own,
     job,
@@ -577,7 +582,7 @@ export function unwatched(own: Own, job: Job): Own {
 }
 
 /** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:329) */
-export function marked(own: Own, name2: string, value: Value | null): Own {
+export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
     transient: value !== null
@@ -593,8 +598,8 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
  * (spec/cluster/outcomes.mu:340)
  */
-export function unfenced(own: Own): Own {
-  return marked(own, '#node-unfenced', raised)
+export function withUnfencedMark(own: Own): Own {
+  return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
 /**

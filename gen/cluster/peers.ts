@@ -3,7 +3,7 @@
 import { alter, given, last, negate, size, sortBy } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../src/core/value.ts'
-import { type Own, mayRun, ownOf } from '../cluster/outcomes.ts'
+import { type Own, mayRun, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { type Failures, type History, HistoryShape, type NodeEntry, type Peer } from '../policy/cib.ts'
 import type { Block } from '../policy/values.ts'
 
@@ -56,7 +56,7 @@ export function isOnline(node: NodeEntry): boolean {
 
 /** spec/cluster/peers.mu:27 */
 export function absenceOf(node: NodeEntry, seq: number): Absence {
-  return Absence$({ seq, clean: isClean(node), active: activeIn(ownOf(node)) })
+  return Absence$({ seq, clean: isClean(node), active: activeIn(nodeHistoryOf(node)) })
 }
 
 /**
@@ -64,18 +64,18 @@ export function absenceOf(node: NodeEntry, seq: number): Absence {
  * ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
  * (spec/cluster/peers.mu:32)
  */
-export function accounted(node: NodeEntry, absences: List<Absence>, seen: number): NodeEntry {
+export function fromAbsences(node: NodeEntry, absences: List<Absence>, seen: number): NodeEntry {
   const a = last(
     new List<Absence>(
       sortBy(absences.items, a2 => [a2.seq, a2.clean, a2.clean ? negate(size(a2.active)) : size(a2.active)]),
     ),
   )
   if (a === null) return alter(node, { transient: List.of<Block>(), failures: List.of<Failures>(), peer: null })
-  return offline(node, a.clean && a.seq >= seen, a.active)
+  return asOffline(node, a.clean && a.seq >= seen, a.active)
 }
 
 /** spec/cluster/peers.mu:43 */
-export function offline(node: NodeEntry, clean: boolean, active: List<History>): NodeEntry {
+export function asOffline(node: NodeEntry, clean: boolean, active: List<History>): NodeEntry {
   return alter(node, {
     transient: List.of<Block>(),
     failures: List.of<Failures>(),
@@ -87,27 +87,27 @@ export function offline(node: NodeEntry, clean: boolean, active: List<History>):
  * Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
  * (spec/cluster/peers.mu:53)
  */
-export function absent(node: NodeEntry): NodeEntry {
+export function asLost(node: NodeEntry): NodeEntry {
   return alter(node, {
     peer: given(node.peer, it => it !== null ? alter(it, { member: 0, online: 0, join: 'down' }) : null),
   })
 }
 
 /** Marks a node as fenced. (spec/cluster/peers.mu:62) */
-export function down(node: NodeEntry): NodeEntry {
-  return offline(node, true, List.of<History>())
+export function asFenced(node: NodeEntry): NodeEntry {
+  return asOffline(node, true, List.of<History>())
 }
 
 /**
  * Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
  * (spec/cluster/peers.mu:64)
  */
-export function departed(node: NodeEntry): NodeEntry {
-  return offline(node, true, activeIn(ownOf(node)))
+export function asShutDown(node: NodeEntry): NodeEntry {
+  return asOffline(node, true, activeIn(nodeHistoryOf(node)))
 }
 
 /** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:67) */
-export function present(node: NodeEntry, own: Own): NodeEntry {
+export function asOnline(node: NodeEntry, own: Own): NodeEntry {
   return alter(node, {
     transient: own.transient,
     failures: own.failures,
@@ -119,7 +119,7 @@ export function present(node: NodeEntry, own: Own): NodeEntry {
  * Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
  * (spec/cluster/peers.mu:75)
  */
-export function updated(node: NodeEntry, own: Own): NodeEntry {
+export function withNodeHistory(node: NodeEntry, own: Own): NodeEntry {
   const p = node.peer
   if (p !== null) {
     if (p.online > 0) {

@@ -112,7 +112,11 @@ export function windowOf(command: Deed): number | null {
 }
 
 /** spec/cluster/progress.mu:48 */
-export function loaded(load: SortedMap<number, number>, command: Deed, more: number): SortedMap<number, number> {
+export function withLoadChanged(
+  load: SortedMap<number, number>,
+  command: Deed,
+  more: number,
+): SortedMap<number, number> {
   if (windowOf(command) === null) {
     return load
   }
@@ -133,11 +137,11 @@ export function withBegun(index: StepIndex, id: number, command: Deed): StepInde
       ),
     })
   }
-  index2 = alter(index2, { load: loaded(index2.load, command, 1) })
+  index2 = alter(index2, { load: withLoadChanged(index2.load, command, 1) })
   return index2
 }
 
-/** The index after a step has finished. (spec/cluster/progress.mu:62) */
+/** The index after a step has finished. (spec/cluster/progress.mu:64) */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
   const command = step.deed
   const others = without(get(index.flying, command) ?? emptySet<number>(), setOf<number>([id]))
@@ -146,7 +150,7 @@ export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex
     flying: size(others) === 0
       ? dropKeys(index.flying, setOf<Deed>([command]))
       : merge(index.flying, mapOf<Deed, SortedSet<number>>([[command, others]])),
-    load: step.begun ? loaded(index.load, command, -1) : index.load,
+    load: step.begun ? withLoadChanged(index.load, command, -1) : index.load,
     fences: without(index.fences, setOf<number>([id])),
     releases: without(index.releases, setOf<number>([id])),
   })

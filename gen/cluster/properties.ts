@@ -37,7 +37,6 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Departing, DepartingShape, type Serving, ServingShape } from '../cluster/controller.ts'
 import {
   type AwaitReset,
   AwaitResetShape,
@@ -49,6 +48,7 @@ import {
   ShootShape,
   selfReset,
 } from '../cluster/fencer.ts'
+import { type Departing, DepartingShape, type Serving, ServingShape } from '../cluster/messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
 
@@ -389,7 +389,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '92d06fe6a7fe33a0a96bc22a15ecec5a8a8c77c7c98cda77f8ce3d87725afc0f',
+  hash: 'e020c2f4ce6132cfa0a34ae41fbbd7d648daba5341f0dc48e17240ffebd72dc5',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -544,7 +544,7 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '97d4d8c01a0dd69a0534edd7c2bf8ad04af434c8d205ad35a3f1f24a358fe9ed',
+  hash: '69ec1f53e9e5f754294919020713b3c2bfc93b94c2fe23325cbde650d7306b58',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -706,7 +706,7 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '5c312066c5c2a0087e62488aaee86a56c67df960fe4cf89ea942705f5168ddd0',
+  hash: 'bb9bc564d2854be6611e9c5693f08e48c784d67d3ebc45fe50e69c9954b5f6d9',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -871,7 +871,7 @@ export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: 'f15a5863a5858bfb688de6a58b6eb020fda3032a6b048ceaf5b38fb7c08f3175',
+  hash: 'd265557b0469a4bddd6aba9a2802634e4cb5c489e109dead1028403a8446f821',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -983,7 +983,7 @@ export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: '287af8bc7ed79535184e54d00c842b0e6cb7b7baa062712716b70a4cfd912b77',
+  hash: '411f006cdd61bc27b04670507043c28663339f7eb627b9058b3a642bc7d274b8',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

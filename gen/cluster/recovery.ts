@@ -113,7 +113,7 @@ export function isReal(action: Action): boolean {
  * The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
  * (spec/cluster/recovery.mu:34)
  */
-export function noticesOn(transition: Transition, host: number): SortedMap<Job, Notice> {
+export function recoveryHintsOn(transition: Transition, host: number): SortedMap<Job, Notice> {
   const work = transition.work
   const stops = new List<Planned>(plannedIn(transition, 'Stop', 'stop').items.filter(s => s.host === host))
   if (size(stops) === 0) {
@@ -242,7 +242,11 @@ export function lineage(cib: Cib, entry: number): SortedSet<number> {
  * restart on this node has been abandoned. `promised` holds the stops that announced one.
  * (spec/cluster/recovery.mu:128)
  */
-export function givenUp(transition: Transition, host: number, promised: SortedSet<Job>): SortedMap<Job, Notice> {
+export function settlingStopsDue(
+  transition: Transition,
+  host: number,
+  promised: SortedSet<Job>,
+): SortedMap<Job, Notice> {
   if (size(promised) === 0) {
     return emptyMap<Job, Notice>()
   }

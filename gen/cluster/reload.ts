@@ -2,8 +2,8 @@
 
 import { alter, emptySet, has, size } from '../../src/core/ops.ts'
 import { List, type SortedSet, maker, setOf } from '../../src/core/value.ts'
-import { type Instance, ownOf, runs } from '../cluster/outcomes.ts'
-import { updated } from '../cluster/peers.ts'
+import { type Instance, nodeHistoryOf, runs } from '../cluster/outcomes.ts'
+import { withNodeHistory } from '../cluster/peers.ts'
 import type { History, NodeEntry, Outcome } from '../policy/cib.ts'
 
 /**
@@ -28,19 +28,19 @@ export function isOutdated(h: History): boolean {
 
 /** spec/cluster/reload.mu:17 */
 export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
-  return setOf<Instance>(ownOf(node).histories.items.filter(h => isOutdated(h)).map(h => instanceOf(h)))
+  return setOf<Instance>(nodeHistoryOf(node).histories.items.filter(h => isOutdated(h)).map(h => instanceOf(h)))
 }
 
 /**
  * Marks these instances so that the scheduler reloads them instead of restarting them.
- * (spec/cluster/reload.mu:20)
+ * (spec/cluster/reload.mu:21)
  */
 export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): NodeEntry {
   if (size(reloadable) === 0) {
     return node
   }
-  const own = ownOf(node)
-  return updated(
+  const own = nodeHistoryOf(node)
+  return withNodeHistory(
     node,
     alter(own, {
       histories: new List<History>(own.histories.items.map(h => has(reloadable, instanceOf(h)) ? reloading(h) : h)),
@@ -48,7 +48,7 @@ export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): N
   )
 }
 
-/** spec/cluster/reload.mu:29 */
+/** spec/cluster/reload.mu:30 */
 export function reloading(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Noticed, NoticedShape } from '../cluster/executor.ts'
 import {
   type CancelRecurring,
   CancelRecurringShape,
@@ -32,25 +33,24 @@ import {
   InheritedShape,
   type ShutdownEscalated,
   ShutdownEscalatedShape,
-  flag,
-} from '../cluster/controller.ts'
-import { type Noticed, NoticedShape } from '../cluster/executor.ts'
+  booleanValue,
+} from '../cluster/messages.ts'
 import {
   type Job,
   JobShape,
   type Own,
   OwnShape,
-  begun,
-  ended,
-  erased,
-  forgiven,
-  forgotten,
-  isNews,
-  marked,
-  outdated,
-  unfenced,
-  untouched,
-  unwatched,
+  emptyHistory,
+  mustRecord,
+  withAgentResult,
+  withFailuresCleared,
+  withHistoriesErased,
+  withOutdatedParameters,
+  withPendingOperation,
+  withTransientValue,
+  withUnfencedMark,
+  withoutHistory,
+  withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import {
@@ -83,16 +83,16 @@ const file = 'spec/cluster/remote-executor.mu'
 
 /**
  * From the runtime: shut down, once the cluster has moved the resources away.
- * (spec/cluster/remote-executor.mu:20)
+ * (spec/cluster/remote-executor.mu:21)
  */
 export type Resign = Rec & { readonly kind: 'Resign' }
 
-/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:22) */
+/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:23) */
 export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 
 /**
  * To the runtime, before `Execute`: the agent's parameters for an operation.
- * (spec/cluster/remote-executor.mu:24)
+ * (spec/cluster/remote-executor.mu:25)
  */
 export type Supplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
@@ -122,7 +122,7 @@ const Render$ = maker<Render>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 
-/** spec/cluster/remote-executor.mu:26 */
+/** spec/cluster/remote-executor.mu:27 */
 export function isLater(one: Tenure, other: Tenure | null): boolean {
   if (other !== null) return same(one.ring, other.ring) ? one.serial > other.serial : one.ring.seq > other.ring.seq
   return true
@@ -175,7 +175,7 @@ function fresh(): RemoteExecutorState {
     master: null,
     tenure: null,
     holds: false,
-    own: untouched,
+    own: emptyHistory,
     fatal: true,
     resigning: false,
     armed: emptySet(),
@@ -229,24 +229,30 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-executor.mu:63 */
+/** spec/cluster/remote-executor.mu:64 */
 function onStart(x: RemoteExecutorWork): void {
   x.emit(RemoteStarted$({ kind: 'RemoteStarted' }))
 }
 
 /**
  * Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
- * their current parameters. (spec/cluster/remote-executor.mu:66)
+ * their current parameters. (spec/cluster/remote-executor.mu:67)
  */
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
   for (const job of keysOf(probes).items) {
-    state.own = x.wrote(4, outdated(begun(state.own, job), intersect(setOf<string>([job.name]), state.redefined)))
+    state.own = x.wrote(
+      4,
+      withOutdatedParameters(
+        withPendingOperation(state.own, job),
+        intersect(setOf<string>([job.name]), state.redefined),
+      ),
+    )
     x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
   }
 }
 
-/** spec/cluster/remote-executor.mu:73 */
+/** spec/cluster/remote-executor.mu:74 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
   state.master = x.wrote(5, parent)
@@ -254,14 +260,14 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(7, false)
 }
 
-/** spec/cluster/remote-executor.mu:80 */
+/** spec/cluster/remote-executor.mu:81 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(8, null)
   state.holds = x.wrote(9, false)
 }
 
-/** spec/cluster/remote-executor.mu:85 */
+/** spec/cluster/remote-executor.mu:86 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
@@ -271,13 +277,13 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   const changed = setOf<string>(
     pairs(defined).filter(([name2, at2]) => !same(get(state.definitions, name2), at2)).map(([name2, at2]) => name2),
   )
-  state.own = x.wrote(14, outdated(state.own, changed))
+  state.own = x.wrote(14, withOutdatedParameters(state.own, changed))
   state.definitions = x.wrote(15, defined)
   state.redefined = x.wrote(16, intersect(union(state.redefined, changed), keysOf(defined)))
-  render(x, WholeState$({ kind: 'WholeState', own: state.own }))
+  sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:103 */
+/** spec/cluster/remote-executor.mu:104 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
   // the command is not from the current session
@@ -285,7 +291,7 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
     state.fatal = x.wrote(18, now)
-    state.own = x.wrote(19, begun(state.own, job))
+    state.own = x.wrote(19, withPendingOperation(state.own, job))
     if (x.asked(20, job.task === 'start')) {
       state.redefined = x.wrote(21, without(state.redefined, setOf<string>([job.name])))
     }
@@ -298,19 +304,19 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
     x.emit(Execute$({ kind: 'Execute', job, action }))
   } else if (directive.kind === 'CancelJob') {
     const { job: job2 } = directive
-    state.own = x.wrote(22, unwatched(state.own, job2))
+    state.own = x.wrote(22, withoutMonitor(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (directive.kind === 'ForgiveFailures') {
     const { name: name2 } = directive
-    state.own = x.wrote(23, forgiven(state.own, name2))
+    state.own = x.wrote(23, withFailuresCleared(state.own, name2))
   } else if (directive.kind === 'ForgetHistory') {
     const { name: name3 } = directive
-    state.own = x.wrote(24, forgotten(state.own, name3))
+    state.own = x.wrote(24, withoutHistory(state.own, name3))
   } else if (directive.kind === 'EraseHistories') {
     const { names, kept } = directive
-    state.own = x.wrote(25, erased(state.own, names, kept))
+    state.own = x.wrote(25, withHistoriesErased(state.own, names, kept))
   } else if (directive.kind === 'MarkUnfenced') {
-    state.own = x.wrote(26, unfenced(state.own))
+    state.own = x.wrote(26, withUnfencedMark(state.own))
   } else {
     if (x.asked(27, !state.resigning)) {
       x.emit(FencedAlive$({ kind: 'FencedAlive' }))
@@ -319,26 +325,26 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   }
 }
 
-/** spec/cluster/remote-executor.mu:133 */
+/** spec/cluster/remote-executor.mu:135 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(28, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(28)
-  state.own = x.wrote(29, ended(state.own, job, ending, state.fatal))
-  render(x, JobResult$({ kind: 'JobResult', job, ending }))
+  if (!x.asked(28, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(28)
+  state.own = x.wrote(29, withAgentResult(state.own, job, ending, state.fatal))
+  sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:141 */
+/** spec/cluster/remote-executor.mu:143 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(30, true)
-  state.own = x.wrote(31, marked(state.own, 'shutdown', flag(true)))
-  render(x, ShutdownWanted$({ kind: 'ShutdownWanted' }))
+  state.own = x.wrote(31, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  sendReport(x, ShutdownWanted$({ kind: 'ShutdownWanted' }))
   x.arm(parting, config.parting)
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:148 */
+/** spec/cluster/remote-executor.mu:150 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
   if (x.asked(32, state.holds || size(activeIn(state.own)) !== 0)) {
@@ -348,13 +354,13 @@ function onParting(x: RemoteExecutorWork): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:151 */
+/** spec/cluster/remote-executor.mu:153 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:98) */
-function render(x: RemoteExecutorWork, report: Account): void {
+/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:99) */
+function sendReport(x: RemoteExecutorWork, report: Account): void {
   const { self, state } = x
   if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
   const t = state.tenure
@@ -364,13 +370,13 @@ function render(x: RemoteExecutorWork, report: Account): void {
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:155) */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:157) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:159 */
+/** spec/cluster/remote-executor.mu:161 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -393,39 +399,39 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 99, column: 10, text: 'session is Some(t) and holds', reason: 'the next session begins with a full report' },
-  /* 1 */ { kind: 'when', file, line: 99, column: 33, text: 'holds', reason: 'the next session begins with a full report' },
-  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 161, column: 5, text: 'holds := false', field: 'holds' },
-  /* 4 */ { kind: 'assign', file, line: 68, column: 7, text: 'own := outdated(begun(own, job), { job.name } & redefined)', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'master := Some(parent)', field: 'master' },
-  /* 6 */ { kind: 'assign', file, line: 77, column: 5, text: 'session := None', field: 'tenure' },
-  /* 7 */ { kind: 'assign', file, line: 78, column: 5, text: 'holds := false', field: 'holds' },
-  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'master := None', field: 'master' },
-  /* 9 */ { kind: 'assign', file, line: 82, column: 5, text: 'holds := false', field: 'holds' },
-  /* 10 */ { kind: 'when', file, line: 86, column: 10, text: 'master == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 11 */ { kind: 'when', file, line: 87, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
-  /* 12 */ { kind: 'assign', file, line: 88, column: 5, text: 'session := Some(next)', field: 'tenure' },
-  /* 13 */ { kind: 'assign', file, line: 89, column: 5, text: 'holds := true', field: 'holds' },
-  /* 14 */ { kind: 'assign', file, line: 91, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 15 */ { kind: 'assign', file, line: 92, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 16 */ { kind: 'assign', file, line: 93, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
-  /* 17 */ { kind: 'when', file, line: 104, column: 10, text: 'holds and master == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
-  /* 18 */ { kind: 'assign', file, line: 107, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 19 */ { kind: 'assign', file, line: 108, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 20 */ { kind: 'if', file, line: 109, column: 12, text: 'job.task == "start"' },
-  /* 21 */ { kind: 'assign', file, line: 109, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
-  /* 22 */ { kind: 'assign', file, line: 118, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 121, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 122, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 25 */ { kind: 'assign', file, line: 123, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
-  /* 26 */ { kind: 'assign', file, line: 124, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 27 */ { kind: 'if', file, line: 126, column: 12, text: 'not resigning' },
-  /* 28 */ { kind: 'when', file, line: 134, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 29 */ { kind: 'assign', file, line: 135, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
-  /* 30 */ { kind: 'assign', file, line: 142, column: 5, text: 'resigning := true', field: 'resigning' },
-  /* 31 */ { kind: 'assign', file, line: 143, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 32 */ { kind: 'if', file, line: 149, column: 8, text: 'holds or activeIn(own) != []' },
+  /* 0 */ { kind: 'when', file, line: 100, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 1 */ { kind: 'when', file, line: 100, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 163, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 4 */ { kind: 'assign', file, line: 69, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name } & redefined)', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 75, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
+  /* 6 */ { kind: 'assign', file, line: 78, column: 5, text: 'session := None', field: 'tenure' },
+  /* 7 */ { kind: 'assign', file, line: 79, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 8 */ { kind: 'assign', file, line: 82, column: 5, text: 'currentParent := None', field: 'master' },
+  /* 9 */ { kind: 'assign', file, line: 83, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 10 */ { kind: 'when', file, line: 87, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 11 */ { kind: 'when', file, line: 88, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
+  /* 12 */ { kind: 'assign', file, line: 89, column: 5, text: 'session := Some(next)', field: 'tenure' },
+  /* 13 */ { kind: 'assign', file, line: 90, column: 5, text: 'sessionValid := true', field: 'holds' },
+  /* 14 */ { kind: 'assign', file, line: 92, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 15 */ { kind: 'assign', file, line: 93, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 16 */ { kind: 'assign', file, line: 94, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
+  /* 17 */ { kind: 'when', file, line: 105, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
+  /* 18 */ { kind: 'assign', file, line: 109, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 19 */ { kind: 'assign', file, line: 110, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 20 */ { kind: 'if', file, line: 111, column: 12, text: 'job.task == "start"' },
+  /* 21 */ { kind: 'assign', file, line: 111, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
+  /* 22 */ { kind: 'assign', file, line: 120, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 123, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 124, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 25 */ { kind: 'assign', file, line: 125, column: 38, text: 'own := withHistoriesErased(own, names, kept)', field: 'own' },
+  /* 26 */ { kind: 'assign', file, line: 126, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 27 */ { kind: 'if', file, line: 128, column: 12, text: 'not shuttingDown' },
+  /* 28 */ { kind: 'when', file, line: 136, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 29 */ { kind: 'assign', file, line: 137, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
+  /* 30 */ { kind: 'assign', file, line: 144, column: 5, text: 'shuttingDown := true', field: 'resigning' },
+  /* 31 */ { kind: 'assign', file, line: 145, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 32 */ { kind: 'if', file, line: 151, column: 8, text: 'sessionValid or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -444,7 +450,7 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   draft: (before, write) => produce<RemoteExecutorState, Open<RemoteExecutorState>>(before, write),
 }
 
-/** spec/cluster/remote-executor.mu:31 */
+/** spec/cluster/remote-executor.mu:32 */
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
   hears: Inherited | Attached | Detached | Finished | Resign,
   emits: ShutdownEscalated | Drain | RemoteStarted | Execute | Supplied | Noticed | CancelRecurring | FencedAlive,
@@ -453,7 +459,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: '517ef9444379c7d298a53cf8237cd5751c28c8e31399348e82807ac42a15dde8',
+  hash: '95bd34e0ad84582bfd37e09f0a726d00f96ef4b0a2f8239be616d0969ece7bda',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

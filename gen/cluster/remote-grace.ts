@@ -17,9 +17,9 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
-import { ownOf } from '../cluster/outcomes.ts'
-import { present } from '../cluster/peers.ts'
-import { type Step, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { nodeHistoryOf } from '../cluster/outcomes.ts'
+import { asOnline } from '../cluster/peers.ts'
+import { type Step, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, Constraint } from '../policy/cib.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Work_, topOf, unknown_ } from '../policy/state.ts'
@@ -36,14 +36,14 @@ const file = 'spec/cluster/remote-grace.mu'
 const { itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
 /** The CIB with these hosts online, in their last known state. (spec/cluster/remote-grace.mu:15) */
-export function asLastHeard(given2: Cib, hosts: SortedSet<number>): Cib {
+export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
   let cib: Cib = given2
   for (const h of hosts.items) {
     cib = alter(cib, {
       nodes: replaceAt(
         cib.nodes,
         h,
-        present(itemAt(given2.nodes, h, '17:44'), ownOf(itemAt(given2.nodes, h, '17:66'))),
+        asOnline(itemAt(given2.nodes, h, '17:45'), nodeHistoryOf(itemAt(given2.nodes, h, '17:75'))),
         '17:20',
       ),
     })
@@ -62,7 +62,7 @@ export function independentOf(
 ): SortedMap<number, Step> {
   const free = unrelatedTo(work, hosts)
   const needless = setOf<number>(
-    pairs(given2).filter(([id, s]) => isOn(s, hosts) && has(free, probed(s) ?? '')).map(([id, s]) => id),
+    pairs(given2).filter(([id, s]) => isOn(s, hosts) && has(free, probedResource(s) ?? '')).map(([id, s]) => id),
   )
   const steps = dropKeys(given2, needless)
   const waiting = withSuccessors(
@@ -127,7 +127,7 @@ export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<
       step.deed,
       it =>
         it.kind === 'Runs'
-          ? probed(step) === null && !has(free, it.job.name)
+          ? probedResource(step) === null && !has(free, it.job.name)
           : it.kind === 'Ends'
               ? !has(free, it.job.name)
               : it.kind === 'Forgives' ? !has(free, it.name) : it.kind === 'Forgets' ? !has(free, it.name) : false,

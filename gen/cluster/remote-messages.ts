@@ -47,7 +47,7 @@ export type Account =
 
 /**
  * To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
- * changed. (spec/cluster/remote-messages.mu:34)
+ * changed. (spec/cluster/remote-messages.mu:37)
  */
 export type Enquire = Rec & {
   readonly kind: 'Enquire'
@@ -57,7 +57,7 @@ export type Enquire = Rec & {
 
 /**
  * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
- * text. (spec/cluster/remote-messages.mu:37)
+ * text. (spec/cluster/remote-messages.mu:40)
  */
 export type Direct = Rec & {
   readonly kind: 'Direct'
@@ -67,7 +67,7 @@ export type Direct = Rec & {
   readonly call: string
 }
 
-/** To the parent: a report. (spec/cluster/remote-messages.mu:39) */
+/** To the parent: a report. (spec/cluster/remote-messages.mu:47) */
 export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; readonly account: Account }
 
 export const TenureShape: RecordShape = {

@@ -35,6 +35,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type SwitchedOffLate, SwitchedOffLateShape } from '../cluster/fencer.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -66,10 +67,9 @@ import {
   type Synchronized,
   SynchronizedShape,
   satellitesOf,
-} from '../cluster/controller.ts'
-import { type SwitchedOffLate, SwitchedOffLateShape } from '../cluster/fencer.ts'
+} from '../cluster/messages.ts'
 import { type Job, JobShape } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape, noticesOn } from '../cluster/recovery.ts'
+import { type Notice, NoticeShape, recoveryHintsOn } from '../cluster/recovery.ts'
 import {
   type Account,
   type Direct,
@@ -128,7 +128,7 @@ const { delay, int, min, valueAt } = partialOps(file)
 
 /**
  * Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
- * (spec/cluster/remote-nodes.mu:39)
+ * (spec/cluster/remote-nodes.mu:40)
  */
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
@@ -138,7 +138,7 @@ export type Prepare = Rec & {
   readonly notice: Notice | null
 }
 
-/** spec/cluster/remote-nodes.mu:40 */
+/** spec/cluster/remote-nodes.mu:41 */
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
@@ -148,12 +148,12 @@ export type Prepared = Rec & {
   readonly call: string
 }
 
-/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:42) */
+/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:49) */
 export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satellites: SortedSet<NodeId> }
 
 /**
  * A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
- * (spec/cluster/remote-nodes.mu:45)
+ * (spec/cluster/remote-nodes.mu:52)
  */
 export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
@@ -515,7 +515,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:118 */
+/** spec/cluster/remote-nodes.mu:125 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(46, stored !== null)) return x.refuse(46) // no configuration is stored yet
@@ -524,7 +524,7 @@ function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:122 */
+/** spec/cluster/remote-nodes.mu:129 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
   state.defined = x.wrote(48, stored.current.defined)
@@ -534,25 +534,25 @@ function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   state.revised = x.wrote(51, true)
 }
 
-/** spec/cluster/remote-nodes.mu:128 */
+/** spec/cluster/remote-nodes.mu:135 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
   state.vetted = x.wrote(52, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:132 */
+/** spec/cluster/remote-nodes.mu:139 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:133 */
+/** spec/cluster/remote-nodes.mu:140 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
   state.current = x.wrote(53, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:148 */
+/** spec/cluster/remote-nodes.mu:155 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
@@ -563,7 +563,7 @@ function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:152 */
+/** spec/cluster/remote-nodes.mu:159 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   // the message is for another machine, or from an earlier ring
@@ -586,7 +586,7 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:161 */
+/** spec/cluster/remote-nodes.mu:168 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
   if (x.asked(62, state.phase === 'Dormant')) {
@@ -605,7 +605,7 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
     state.overdue = x.wrote(71, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
-    endTenure(x, s)
+    endSession(x, s)
   }
   state.awaited = x.wrote(
     72,
@@ -618,7 +618,7 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:185 */
+/** spec/cluster/remote-nodes.mu:194 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
   state.linked = x.wrote(74, union(state.linked, setOf<NodeId>([satellite])))
@@ -627,7 +627,7 @@ function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:191 */
+/** spec/cluster/remote-nodes.mu:200 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
   state.linked = x.wrote(77, without(state.linked, setOf<NodeId>([satellite])))
@@ -638,17 +638,18 @@ function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:207 */
+/** spec/cluster/remote-nodes.mu:216 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
-  if (!x.asked(81, isHeld(x, satellite, session, self))) return x.refuse(81) // the report is from an earlier session
+  // the report is from an earlier session
+  if (!x.asked(81, isCurrentSession(x, satellite, session, self))) return x.refuse(81)
   x.emit(Announce$({
     kind: 'Announce',
     word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:222 */
+/** spec/cluster/remote-nodes.mu:235 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -661,8 +662,8 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
     }
     if (msg.kind === 'Relays') {
       const { satellite, tenure: session, account: report } = msg
-      if (x.asked(83, isHeld(x, satellite, session, from2))) {
-        hear(x, satellite, report)
+      if (x.asked(83, isCurrentSession(x, satellite, session, from2))) {
+        deliverReport(x, satellite, report)
         break matched
       }
     }
@@ -702,7 +703,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:331 */
+/** spec/cluster/remote-nodes.mu:347 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
   if (!x.asked(95, has(state.listed, node))) return x.refuse(95) // the node is not a satellite
@@ -711,49 +712,49 @@ function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void 
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:338 */
+/** spec/cluster/remote-nodes.mu:354 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(97, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:349 */
+/** spec/cluster/remote-nodes.mu:365 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(98, self === min(state.peers, '350:18'))) return x.refuse(98)
+  if (!x.asked(98, self === min(state.peers, '366:18'))) return x.refuse(98)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:354 */
+/** spec/cluster/remote-nodes.mu:370 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(99, self === min(state.peers, '355:18'))) return x.refuse(99)
+  if (!x.asked(99, self === min(state.peers, '371:18'))) return x.refuse(99)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:362 */
+/** spec/cluster/remote-nodes.mu:378 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(100, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
+  state.notices = x.wrote(100, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:367)
+ * (spec/cluster/remote-nodes.mu:383)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '370:29').reported && !spared)) {
+  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '386:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '375:51').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '391:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
   if (!x.asked(102, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(102) // the session continues
@@ -763,7 +764,7 @@ function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:386 */
+/** spec/cluster/remote-nodes.mu:402 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -772,7 +773,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive,
   )
 }
 
-/** spec/cluster/remote-nodes.mu:137 */
+/** spec/cluster/remote-nodes.mu:144 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -785,7 +786,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:199) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:208) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
@@ -801,16 +802,16 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:247)
+ * (`opened`). (spec/cluster/remote-nodes.mu:263)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '249:10').parent === parent)) {
-      endTenure(x, s)
+    if (x.asked(9, valueAt(state.liaisons, s, '265:10').parent === parent)) {
+      endSession(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '251:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '267:15'))
   for (const s2 of opened.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -830,35 +831,35 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:263) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:279) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '264:10').reported)) return // the satellite had not reported
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '280:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:269)
+ * (spec/cluster/remote-nodes.mu:285)
  */
-function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
+function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   forgetState(x, satellite)
   state.liaisons = x.wrote(18, dropKeys(state.liaisons, setOf<NodeId>([satellite])))
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:276) */
-function hear(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:292) */
+function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '278:33').reported)) {
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '294:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '279:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '295:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -867,7 +868,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '286:33'))
+          x.arm(patience, delay(state.grace, '302:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -875,13 +876,13 @@ function hear(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(28, valueAt(state.liaisons, satellite, '289:36').reported)) {
+      if (x.asked(28, valueAt(state.liaisons, satellite, '305:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '294:28').reported)) {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '310:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -895,7 +896,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
 
 /**
  * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
- * disk. (spec/cluster/remote-nodes.mu:301)
+ * disk. (spec/cluster/remote-nodes.mu:317)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -909,7 +910,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:312)
+ * outstanding. (spec/cluster/remote-nodes.mu:328)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -923,7 +924,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '319:7'))
+    x.arm(patience, delay(state.grace, '335:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -943,7 +944,7 @@ function review(x: RemoteNodesWork): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:342)
+ * once. (spec/cluster/remote-nodes.mu:358)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -953,16 +954,16 @@ function skipGrace(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:214) */
-function isHeld({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:223) */
+function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:218 */
+/** spec/cluster/remote-nodes.mu:231 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '218:74').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '231:80').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -972,112 +973,112 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 138, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 139, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 140, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 141, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 142, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 200, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 6 */ { kind: 'assign', file, line: 202, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 203, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 204, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 249, column: 10, text: 'liaisons[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 251, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 253, column: 10, text: 's in keys(liaisons)' },
-  /* 12 */ { kind: 'assign', file, line: 254, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 256, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 14 */ { kind: 'assign', file, line: 257, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 258, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 264, column: 10, text: 'liaisons[satellite].reported', reason: 'the satellite had not reported' },
-  /* 17 */ { kind: 'assign', file, line: 265, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 271, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 272, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 278, column: 29, text: 'not liaisons[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 279, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 280, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 281, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 282, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 284, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 284, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 286, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 289, column: 36, text: 'liaisons[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 294, column: 28, text: 'liaisons[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 302, column: 5, text: 'noting := unnoted', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 303, column: 5, text: 'unnoted := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 304, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 305, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 314, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 315, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 316, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 317, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 318, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 323, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 325, column: 8, text: 'excusable and not lulling' },
-  /* 41 */ { kind: 'if', file, line: 326, column: 8, text: 'lulling and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 327, column: 5, text: 'lulling := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 328, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 344, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 45 */ { kind: 'assign', file, line: 345, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 46 */ { kind: 'when', file, line: 119, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 47 */ { kind: 'assign', file, line: 120, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 48 */ { kind: 'assign', file, line: 123, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 49 */ { kind: 'assign', file, line: 124, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 50 */ { kind: 'when', file, line: 125, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 51 */ { kind: 'assign', file, line: 126, column: 5, text: 'revised := true', field: 'revised' },
-  /* 52 */ { kind: 'assign', file, line: 128, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 53 */ { kind: 'assign', file, line: 135, column: 5, text: 'current := ring', field: 'current' },
-  /* 54 */ { kind: 'when', file, line: 149, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 55 */ { kind: 'when', file, line: 153, column: 10, text: 'msg is Misses(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 56 */ { kind: 'when', file, line: 153, column: 54, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 57 */ { kind: 'assign', file, line: 155, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 58 */ { kind: 'if', file, line: 156, column: 8, text: 'satellites != None' },
-  /* 59 */ { kind: 'assign', file, line: 156, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 60 */ { kind: 'assign', file, line: 157, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 61 */ { kind: 'if', file, line: 158, column: 8, text: 'capable == peers' },
-  /* 62 */ { kind: 'if', file, line: 162, column: 8, text: 'phase == Dormant' },
-  /* 63 */ { kind: 'assign', file, line: 163, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 64 */ { kind: 'assign', file, line: 164, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 65 */ { kind: 'assign', file, line: 165, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 66 */ { kind: 'if', file, line: 169, column: 10, text: 'capable != peers' },
-  /* 67 */ { kind: 'assign', file, line: 172, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 68 */ { kind: 'assign', file, line: 173, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 69 */ { kind: 'assign', file, line: 174, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 70 */ { kind: 'if', file, line: 175, column: 8, text: 'acts or overdue != None' },
-  /* 71 */ { kind: 'assign', file, line: 175, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 72 */ { kind: 'assign', file, line: 178, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 73 */ { kind: 'assign', file, line: 179, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 74 */ { kind: 'assign', file, line: 186, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 75 */ { kind: 'when', file, line: 187, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 76 */ { kind: 'assign', file, line: 188, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 77 */ { kind: 'assign', file, line: 192, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 78 */ { kind: 'when', file, line: 193, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 79 */ { kind: 'assign', file, line: 194, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 80 */ { kind: 'assign', file, line: 195, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 81 */ { kind: 'when', file, line: 208, column: 10, text: 'isHeld(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 82 */ { kind: 'where', file, line: 224, column: 44, text: 'ring == current' },
-  /* 83 */ { kind: 'where', file, line: 225, column: 48, text: 'isHeld(satellite, session, from)' },
-  /* 84 */ { kind: 'where', file, line: 226, column: 25, text: 'ring == current' },
-  /* 85 */ { kind: 'assign', file, line: 227, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 86 */ { kind: 'assign', file, line: 228, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 87 */ { kind: 'if', file, line: 229, column: 12, text: 'silent == {}' },
-  /* 88 */ { kind: 'assign', file, line: 229, column: 27, text: 'noting := {}', field: 'noting' },
-  /* 89 */ { kind: 'where', file, line: 231, column: 26, text: 'ring == current and lulling' },
-  /* 90 */ { kind: 'assign', file, line: 232, column: 9, text: 'lulling := false', field: 'lulling' },
-  /* 91 */ { kind: 'assign', file, line: 233, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 92 */ { kind: 'where', file, line: 235, column: 39, text: 'ring == current and acts and satellites meets timed' },
-  /* 93 */ { kind: 'assign', file, line: 237, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 94 */ { kind: 'assign', file, line: 238, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 95 */ { kind: 'when', file, line: 332, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 96 */ { kind: 'assign', file, line: 333, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 97 */ { kind: 'assign', file, line: 338, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 98 */ { kind: 'when', file, line: 350, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 99 */ { kind: 'when', file, line: 355, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 100 */ { kind: 'assign', file, line: 363, column: 5, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 101 */ { kind: 'if', file, line: 370, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
-  /* 102 */ { kind: 'when', file, line: 378, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 103 */ { kind: 'assign', file, line: 379, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
-  /* 104 */ { kind: 'assign', file, line: 380, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 105 */ { kind: 'assign', file, line: 381, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 145, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 146, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 147, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 148, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 149, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 209, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 6 */ { kind: 'assign', file, line: 211, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 212, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 213, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 265, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 267, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 269, column: 10, text: 's in keys(remoteSessions)' },
+  /* 12 */ { kind: 'assign', file, line: 270, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 272, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 14 */ { kind: 'assign', file, line: 273, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 274, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 280, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 17 */ { kind: 'assign', file, line: 281, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 287, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 288, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 294, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 295, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 296, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 297, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 298, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 300, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 300, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 302, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 305, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 310, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 318, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 319, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 320, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 321, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 330, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 331, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 332, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 333, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 334, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 339, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 341, column: 8, text: 'excusable and not resumePending' },
+  /* 41 */ { kind: 'if', file, line: 342, column: 8, text: 'resumePending and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 343, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 344, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 360, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 45 */ { kind: 'assign', file, line: 361, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 46 */ { kind: 'when', file, line: 126, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 47 */ { kind: 'assign', file, line: 127, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 48 */ { kind: 'assign', file, line: 130, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 49 */ { kind: 'assign', file, line: 131, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 50 */ { kind: 'when', file, line: 132, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 51 */ { kind: 'assign', file, line: 133, column: 5, text: 'revised := true', field: 'revised' },
+  /* 52 */ { kind: 'assign', file, line: 135, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 53 */ { kind: 'assign', file, line: 142, column: 5, text: 'current := ring', field: 'current' },
+  /* 54 */ { kind: 'when', file, line: 156, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 55 */ { kind: 'when', file, line: 160, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 56 */ { kind: 'when', file, line: 160, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 57 */ { kind: 'assign', file, line: 162, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 58 */ { kind: 'if', file, line: 163, column: 8, text: 'satellites != None' },
+  /* 59 */ { kind: 'assign', file, line: 163, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 60 */ { kind: 'assign', file, line: 164, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 61 */ { kind: 'if', file, line: 165, column: 8, text: 'capable == peers' },
+  /* 62 */ { kind: 'if', file, line: 169, column: 8, text: 'phase == Dormant' },
+  /* 63 */ { kind: 'assign', file, line: 170, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 64 */ { kind: 'assign', file, line: 171, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 65 */ { kind: 'assign', file, line: 172, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 66 */ { kind: 'if', file, line: 176, column: 10, text: 'capable != peers' },
+  /* 67 */ { kind: 'assign', file, line: 179, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 68 */ { kind: 'assign', file, line: 180, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 69 */ { kind: 'assign', file, line: 181, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 70 */ { kind: 'if', file, line: 182, column: 8, text: 'acts or overdue != None' },
+  /* 71 */ { kind: 'assign', file, line: 182, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 72 */ { kind: 'assign', file, line: 187, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 73 */ { kind: 'assign', file, line: 188, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 74 */ { kind: 'assign', file, line: 195, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 75 */ { kind: 'when', file, line: 196, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 76 */ { kind: 'assign', file, line: 197, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 77 */ { kind: 'assign', file, line: 201, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 78 */ { kind: 'when', file, line: 202, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 79 */ { kind: 'assign', file, line: 203, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 80 */ { kind: 'assign', file, line: 204, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 81 */ { kind: 'when', file, line: 217, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 82 */ { kind: 'where', file, line: 237, column: 53, text: 'ring == current' },
+  /* 83 */ { kind: 'where', file, line: 238, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 84 */ { kind: 'where', file, line: 242, column: 29, text: 'ring == current' },
+  /* 85 */ { kind: 'assign', file, line: 243, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 86 */ { kind: 'assign', file, line: 244, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 87 */ { kind: 'if', file, line: 245, column: 12, text: 'silent == {}' },
+  /* 88 */ { kind: 'assign', file, line: 245, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 89 */ { kind: 'where', file, line: 247, column: 43, text: 'ring == current and resumePending' },
+  /* 90 */ { kind: 'assign', file, line: 248, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 91 */ { kind: 'assign', file, line: 249, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 92 */ { kind: 'where', file, line: 251, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 93 */ { kind: 'assign', file, line: 253, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 94 */ { kind: 'assign', file, line: 254, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 95 */ { kind: 'when', file, line: 348, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 96 */ { kind: 'assign', file, line: 349, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 97 */ { kind: 'assign', file, line: 354, column: 36, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 98 */ { kind: 'when', file, line: 366, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 99 */ { kind: 'when', file, line: 371, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 100 */ { kind: 'assign', file, line: 379, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 101 */ { kind: 'if', file, line: 386, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 102 */ { kind: 'when', file, line: 394, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 103 */ { kind: 'assign', file, line: 395, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 104 */ { kind: 'assign', file, line: 396, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 105 */ { kind: 'assign', file, line: 397, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1125,7 +1126,7 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
   draft: (before, write) => produce<RemoteNodesState, Open<RemoteNodesState>>(before, write),
 }
 
-/** spec/cluster/remote-nodes.mu:47 */
+/** spec/cluster/remote-nodes.mu:54 */
 export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   hears: CibLoaded
     | SaveCib
@@ -1156,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'd20e2142693434a628ab7247445d37c130e4e90788cb546eb007c6afc7e0b3fc',
+  hash: '7e508ecac009032a71c9c7f77c6b441fcd1b26aee9d3215eb7535229b30b42f2',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -4,8 +4,8 @@ import type { NodeId } from '../../src/core/machine.ts'
 import { given, intersect, only, size, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedSet } from '../../src/core/value.ts'
-import { type Cluster, satellitesOf } from '../cluster/controller.ts'
-import { ownOf } from '../cluster/outcomes.ts'
+import { type Cluster, satellitesOf } from '../cluster/messages.ts'
+import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import { runsNothing } from '../cluster/roster.ts'
 import type { Cib, History } from '../policy/cib.ts'
@@ -30,7 +30,7 @@ export function mayBeBusy(cib: Cib, host: number): boolean {
   const entry = itemAt(cib.nodes, host, '18:15')
   const options = optionsOf(cib)
   const online: boolean = given(entry.peer, it => it !== null ? it.online > 0 : false)
-  return online || !runsNothing(entry, options) || options.fencing && size(activeIn(ownOf(entry))) !== 0
+  return online || !runsNothing(entry, options) || options.fencing && size(activeIn(nodeHistoryOf(entry))) !== 0
 }
 
 /**

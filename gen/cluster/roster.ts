@@ -74,7 +74,11 @@ export function runsNothing(node: NodeEntry, options: Options): boolean {
  * Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
  * (spec/cluster/roster.mu:28)
  */
-export function reseated(before2: Seating, added: SortedMap<NodeId, NodeEntry>, removed: SortedSet<NodeId>): Seating {
+export function withNodesChanged(
+  before2: Seating,
+  added: SortedMap<NodeId, NodeEntry>,
+  removed: SortedSet<NodeId>,
+): Seating {
   const vacated = toSet(valuesOf(keepKeys(before2.hosts, removed)))
   let nodes: List<NodeEntry> = new List<NodeEntry>(
     indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '30:16')),
@@ -92,5 +96,5 @@ export function reseated(before2: Seating, added: SortedMap<NodeId, NodeEntry>, 
     dropKeys(before2.hosts, removed),
     h3 => valueAt(hostByName, itemAt(before2.nodes, h3, '38:30').name, '38:19'),
   )
-  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '39:51'))) })
+  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '39:55'))) })
 }

@@ -23,7 +23,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Job, JobShape, isProbe, mayRun, ownOf, runs } from '../cluster/outcomes.ts'
+import { type Job, JobShape, isProbe, mayRun, nodeHistoryOf, runs } from '../cluster/outcomes.ts'
 import type { Cib, Outcome } from '../policy/cib.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
@@ -138,27 +138,27 @@ const Job$ = maker<Job>(
 )
 
 /** The default timeout of an operation, in milliseconds. */
-export const patience: number = 20000
+export const defaultOperationTimeout: number = 20000
 
 /** spec/cluster/steps.mu:33 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
-  return stepsIn(decided(cib))
+  return stepsIn(runScheduler(cib))
 }
 
 /** Runs the scheduler. (spec/cluster/steps.mu:36) */
-export function decided(cib: Cib): Transition {
+export function runScheduler(cib: Cib): Transition {
   return schedule(cib)
 }
 
 /** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:39) */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
-  const never2 = hopeless(transition)
+  const never2 = unrunnableActions(transition)
   return mapOf<number, Step>(
     transition.synapses.items.filter(s => !has(never2, s.action)).map(
       s => [
         s.action,
         Step$({
-          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '43:37')),
+          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '43:47')),
           action: s.action,
           after: toSet(s.inputs),
           begun: false,
@@ -172,7 +172,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
  * The actions that wait, directly or indirectly, for an action that is not in the graph.
  * (spec/cluster/steps.mu:54)
  */
-export function hopeless(transition: Transition): SortedSet<number> {
+export function unrunnableActions(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
   let more: SortedSet<number> = setOf<number>(
     transition.synapses.items.filter(s => size(s.missing) !== 0).map(s => s.action),
@@ -234,16 +234,19 @@ export function unabortable(steps: SortedMap<number, Step>, work: Work_): Sorted
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
         (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === 'notify') &&
-        itemAt(work.actions, s.action, '88:71').priority === infinity
+        itemAt(work.actions, s.action, '90:11').priority === infinity
     ).map(([id, s]) => id),
   )
 }
 
 /**
  * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
- * (spec/cluster/steps.mu:92)
+ * (spec/cluster/steps.mu:94)
  */
-export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<number, number>): SortedMap<number, Step> {
+export function withHostsRemapped(
+  steps: SortedMap<number, Step>,
+  moves: SortedMap<number, number>,
+): SortedMap<number, Step> {
   let kept: SortedMap<number, Step> = emptyMap<number, Step>()
   for (const [id, step] of pairs(steps)) {
     const it = step.deed
@@ -251,7 +254,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '96:48'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '98:59'), job }) }))
           break matched
         }
       }
@@ -263,7 +266,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
   return kept
 }
 
-/** spec/cluster/steps.mu:102 */
+/** spec/cluster/steps.mu:104 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -277,7 +280,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:107 */
+/** spec/cluster/steps.mu:109 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -287,7 +290,7 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:111 */
+/** spec/cluster/steps.mu:113 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -295,7 +298,7 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:115)
+ * (spec/cluster/steps.mu:117)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -308,7 +311,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
               after: union(
                 s.after,
                 setOf<number>(
-                  pairs(steps).filter(([p, other]) => probed(other) === it.job.name).map(([p, other]) => p),
+                  pairs(steps).filter(([p, other]) => probedResource(other) === it.job.name).map(([p, other]) => p),
                 ),
               ),
             })
@@ -317,8 +320,8 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:125) */
-export function probed(step: Step): string | null {
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:127) */
+export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { job } = it
@@ -331,13 +334,13 @@ export function probed(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:131) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:133) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '134:3')
+    round(turn, limit, '136:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
@@ -347,7 +350,7 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
  * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
- * partition, so it is only stopped. (spec/cluster/steps.mu:144)
+ * partition, so it is only stopped. (spec/cluster/steps.mu:146)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -365,7 +368,7 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
               it.kind === 'Runs'
                 ? it.job.task === 'start' &&
                     work.cib.nodes.items.some(
-                      n => ownOf(n).histories.items.some(h => h.name === it.job.name && isDoubtful(h.outcomes))
+                      n => nodeHistoryOf(n).histories.items.some(h => h.name === it.job.name && isDoubtful(h.outcomes))
                     )
                 : false,
           )
@@ -375,12 +378,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:163 */
+/** spec/cluster/steps.mu:165 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:166) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:168) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -404,9 +407,9 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:176)
+ * (spec/cluster/steps.mu:178)
  */
-export function ready(steps: SortedMap<number, Step>): List<number> {
+export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
   if (size(next) !== 0 || steps.values.some(s2 => s2.begun)) {
     return next
@@ -420,12 +423,12 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
   if (size(unfencing) !== 0) {
     return unfencing
   }
-  return new List<number>(pairs(steps).filter(([id3, s4]) => probed(s4) !== null).map(([id3, s4]) => id3))
+  return new List<number>(pairs(steps).filter(([id3, s4]) => probedResource(s4) !== null).map(([id3, s4]) => id3))
 }
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:190)
+ * find a resource to stop. (spec/cluster/steps.mu:192)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -439,8 +442,8 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:198 */
-export function deedOf(work: Work_, action: Action): Deed {
+/** spec/cluster/steps.mu:200 */
+export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
   }
@@ -454,20 +457,20 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '209:50').name,
+    name: itemAt(work.resources, r, '211:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '210:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '212:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '211:48').name,
+    name: itemAt(work.resources, r, '213:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
-  return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
+  return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:220) */
-export function called(task: Task): string {
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:222) */
+export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
   if (task === 'Promote') return 'promote'
@@ -479,11 +482,11 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:235 */
+/** spec/cluster/steps.mu:237 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '236:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '237:15')
-  const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
+  const resource = itemAt(work.resources, r, '238:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '239:15')
+  const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
     number: resource.unique ? resource.number : null,
@@ -492,17 +495,17 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
     type: entry.type,
     task,
     interval: key.interval,
-    timeout: asked > 0 ? asked : patience,
-    expected: task === 'monitor' ? watched(resource, key.interval) : 0,
+    timeout: asked > 0 ? asked : defaultOperationTimeout,
+    expected: task === 'monitor' ? expectedExitCode(resource, key.interval) : 0,
     notifies: task === 'notify' ? key : null,
   })
 }
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:254)
+ * (spec/cluster/steps.mu:256)
  */
-export function watched(resource: Resource, interval: number): number {
+export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7
   }

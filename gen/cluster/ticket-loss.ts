@@ -21,10 +21,10 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
-import { mayRun, ownOf } from '../cluster/outcomes.ts'
-import { isClean, updated } from '../cluster/peers.ts'
+import { mayRun, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { isClean, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { type Step, inFlight, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { type Step, inFlight, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import { oppositesIn, waitingIn } from '../policy/constraints/unowned.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
@@ -89,7 +89,7 @@ export function underDeadman(cib: Cib): SortedSet<string> {
 }
 
 /** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:46) */
-export function overdue(cib: Cib): boolean {
+export function mayRunWithoutTicket(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
 }
@@ -99,7 +99,7 @@ export function overdue(cib: Cib): boolean {
  * has not been probed there. (spec/cluster/ticket-loss.mu:53)
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
-  const histories = new List<History>(ownOf(node).histories.items.filter(h => has(names, h.name)))
+  const histories = new List<History>(nodeHistoryOf(node).histories.items.filter(h => has(names, h.name)))
   const unknown2: boolean = given(
     node.peer,
     it =>
@@ -118,11 +118,11 @@ export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
     nodes: new List<NodeEntry>(
       cib.nodes.items.map(
-        n => updated(
+        n => withNodeHistory(
           n,
-          alter(ownOf(n), {
+          alter(nodeHistoryOf(n), {
             histories: new List<History>(
-              ownOf(n).histories.items.map(h => alter(h, { outcomes: atWorst(h.outcomes) })),
+              nodeHistoryOf(n).histories.items.map(h => alter(h, { outcomes: atWorst(h.outcomes) })),
             ),
           }),
         )
@@ -131,7 +131,7 @@ export function assumingActive(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/ticket-loss.mu:72 */
+/** spec/cluster/ticket-loss.mu:77 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== -1 || !among<string>(o.task, 'monitor', 'reload-agent')).map(
@@ -145,7 +145,7 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
  * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
- * (spec/cluster/ticket-loss.mu:82)
+ * (spec/cluster/ticket-loss.mu:87)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -165,28 +165,28 @@ export function urgentSteps(
   )
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '91:3')
+    round(turn, limit, '96:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '93:79').after, id3)))
+    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '98:79').after, id3)))
   }
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '96:29'), itemAt(flying, i, '96:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '101:29'), itemAt(flying, i, '101:37')] as const)),
   )
 }
 
 /**
  * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:100)
+ * (spec/cluster/ticket-loss.mu:105)
  */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host, job } = it
-    if (probed(step) !== null) {
+    if (probedResource(step) !== null) {
       return !has(names, job.name) ||
-        ownOf(itemAt(cib.nodes, host, '102:48')).histories.items.some(
+        nodeHistoryOf(itemAt(cib.nodes, host, '108:36')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -194,7 +194,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      ownOf(itemAt(cib.nodes, host2, '105:28')).histories.items.some(
+      nodeHistoryOf(itemAt(cib.nodes, host2, '111:36')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -209,9 +209,9 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:113)
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:119)
  */
-export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
+export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
     !work.hosts.items.some(host => host.unclean) &&
     !steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote')) &&
@@ -220,7 +220,7 @@ export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: str
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:120)
+ * (spec/cluster/ticket-loss.mu:126)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -240,13 +240,15 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 /**
  * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A
  * probe may find such a resource active on a node whose daemon has restarted.
- * (spec/cluster/ticket-loss.mu:134)
+ * (spec/cluster/ticket-loss.mu:140)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
   for (const o of oppositesIn(cib).items) {
     const others = dependents(cib, o.other)
-    const probes = setOf<number>(pairs(given2).filter(([id, s]) => has(others, probed(s) ?? '')).map(([id, s]) => id))
+    const probes = setOf<number>(
+      pairs(given2).filter(([id, s]) => has(others, probedResource(s) ?? '')).map(([id, s]) => id),
+    )
     const waiters = dependents(cib, o.waiter)
     for (const [id2, s2] of pairs(given2)) {
       const it = s2.deed
@@ -257,9 +259,9 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
             steps = put(
               steps,
               id2,
-              alter(valueAt(steps, id2, '142:9'), {
+              alter(valueAt(steps, id2, '148:9'), {
                 after: union(
-                  valueAt(steps, id2, '142:28').after,
+                  valueAt(steps, id2, '148:28').after,
                   without(probes, withSuccessors(steps, setOf<number>([id2]))),
                 ),
               }),
@@ -278,7 +280,7 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:151)
+ * that one. (spec/cluster/ticket-loss.mu:157)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))

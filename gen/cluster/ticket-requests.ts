@@ -3,7 +3,7 @@
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
-import type { Order } from '../cluster/controller.ts'
+import type { Order } from '../cluster/messages.ts'
 
 /**
  * Converts the `resources-ticket` requests of the ticket member on the same machine to cluster requests, and computes their answers.
@@ -58,7 +58,7 @@ export function ticketOrder(ticket: string, granted: boolean, standby: boolean, 
   if (validFor === null) {
     return SetTicket$({ kind: 'SetTicket', ticket, granted, standby })
   }
-  return unmatched('6:90')
+  return unmatched('6:99')
 }
 
 /**

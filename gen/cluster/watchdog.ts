@@ -34,6 +34,14 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type AwaitReset,
+  AwaitResetShape,
+  type ResetOver,
+  ResetOverShape,
+  type SelfFencing,
+  SelfFencingShape,
+} from '../cluster/fencer.ts'
+import {
   type Announce,
   AnnounceShape,
   type Announced,
@@ -49,15 +57,7 @@ import {
   type Synchronized,
   SynchronizedShape,
   ringNodesOf,
-} from '../cluster/controller.ts'
-import {
-  type AwaitReset,
-  AwaitResetShape,
-  type ResetOver,
-  ResetOverShape,
-  type SelfFencing,
-  SelfFencingShape,
-} from '../cluster/fencer.ts'
+} from '../cluster/messages.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { merged, nobody, time } from '../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
@@ -192,15 +192,15 @@ const Deadline$ = maker<Deadline>('seq', 'after')
 const HeartbeatAck$ = maker<CibWord>('kind', 'ring', 'node')
 const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
 
-export const noTerms: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
+export const noWatchdogSettings: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
 
 /** spec/cluster/watchdog.mu:40 */
-export function termsOf(cluster: Cluster): Terms {
+export function watchdogSettingsOf(cluster: Cluster): Terms {
   const given2 = merged(cluster.cib.settings, nobody)
   const timeout = time(given2, 'fencing-watchdog-timeout', time(given2, 'stonith-watchdog-timeout', 0))
   const hosts = ringNodesOf(cluster)
   if (timeout === 0) {
-    return alter(noTerms, { hosts })
+    return alter(noWatchdogSettings, { hosts })
   }
   const options = optionsOf(cluster.cib)
   const hindrance: Hindrance | null = (!options.fencing
@@ -208,7 +208,7 @@ export function termsOf(cluster: Cluster): Terms {
     : options.policy === 'Ignore'
         ? 'QuorumIgnored'
         : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as Hindrance | null
-  return Terms$({ timeout: int(timeout * 1, '52:25'), hosts, hindrance })
+  return Terms$({ timeout: int(timeout * 1, '52:36'), hosts, hindrance })
 }
 
 /**
@@ -278,7 +278,7 @@ const asked: Named = asked$({ kind: 'asked' })
 function freshOfWatchdog({ self }: WatchdogGiven): WatchdogState {
   return {
     phase: 'Disarmed',
-    terms: noTerms,
+    terms: noWatchdogSettings,
     current: Ring$({ rep: self, seq: 0 }),
     owed: emptyMap<NodeId, number>(),
     serving: false,
@@ -324,14 +324,15 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
 /** spec/cluster/watchdog.mu:103 */
 function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
   const { state } = x
-  state.terms = x.wrote(6, termsOf(cluster))
+  state.terms = x.wrote(6, watchdogSettingsOf(cluster))
 }
 
 /** spec/cluster/watchdog.mu:104 */
 function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   const { state } = x
-  if (!x.asked(7, !same(termsOf(cluster), state.terms))) return x.refuse(7) // it does not concern watchdogs
-  state.terms = x.wrote(8, termsOf(cluster))
+  // it does not concern watchdogs
+  if (!x.asked(7, !same(watchdogSettingsOf(cluster), state.terms))) return x.refuse(7)
+  state.terms = x.wrote(8, watchdogSettingsOf(cluster))
   heartbeat(x)
 }
 
@@ -509,9 +510,9 @@ const sitesOfWatchdog: readonly Site[] = [
   /* 3 */ { kind: 'if', file, line: 128, column: 8, text: 'not armed(beat)' },
   /* 4 */ { kind: 'when', file, line: 162, column: 10, text: 'phase == Armed', reason: 'the device is disarmed, or must reset this node' },
   /* 5 */ { kind: 'assign', file, line: 163, column: 5, text: 'become Disarmed', field: 'phase' },
-  /* 6 */ { kind: 'assign', file, line: 103, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 7 */ { kind: 'when', file, line: 105, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
-  /* 8 */ { kind: 'assign', file, line: 106, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 6 */ { kind: 'assign', file, line: 103, column: 30, text: 'terms := watchdogSettingsOf(cluster)', field: 'terms' },
+  /* 7 */ { kind: 'when', file, line: 105, column: 10, text: 'watchdogSettingsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
+  /* 8 */ { kind: 'assign', file, line: 106, column: 5, text: 'terms := watchdogSettingsOf(cluster)', field: 'terms' },
   /* 9 */ { kind: 'assign', file, line: 110, column: 5, text: 'current := ring', field: 'current' },
   /* 10 */ { kind: 'assign', file, line: 111, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
   /* 11 */ { kind: 'assign', file, line: 112, column: 5, text: 'serving := false', field: 'serving' },
@@ -570,7 +571,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: '6f8207422a85fd5bb9c316f8623e0a788a4501c47197d05928879553b8b60170',
+  hash: 'e2d2cfc5f23a1b903e6b8347cab903838de37906d68dc65a62b2edf7a5d24172',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -638,7 +639,7 @@ const wait = (node: NodeId): Wait => wait$({ kind: 'wait', node })
 /** The state before `start`. */
 function freshOfWatchdogWitness({ self }: WatchdogWitnessGiven): WatchdogWitnessState {
   return {
-    rules: noTerms,
+    rules: noWatchdogSettings,
     installed: Ring$({ rep: self, seq: 0 }),
     witnesses: emptySet<NodeId>(),
     decisive: false,
@@ -680,13 +681,13 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
 /** spec/cluster/watchdog.mu:209 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
-  state.rules = x.wrote(2, termsOf(cluster))
+  state.rules = x.wrote(2, watchdogSettingsOf(cluster))
 }
 
 /** spec/cluster/watchdog.mu:210 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
-  state.rules = x.wrote(3, termsOf(cluster))
+  state.rules = x.wrote(3, watchdogSettingsOf(cluster))
   recount(x)
 }
 
@@ -725,7 +726,7 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
-      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '242:90').after),
+      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '242:95').after),
     }),
   }))
 }
@@ -767,7 +768,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
     if (msg.kind === 'AwaitsReset') {
       const { ring: ring2, node: node2, time } = msg
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '258:64'))
+        x.arm(wait(node2), delay(time, '258:69'))
         break matched
       }
     }
@@ -820,8 +821,8 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 const sitesOfWatchdogWitness: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 234, column: 10, text: 'now != covered', reason: 'the value is unchanged' },
   /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 209, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 3 */ { kind: 'assign', file, line: 211, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 2 */ { kind: 'assign', file, line: 209, column: 30, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
+  /* 3 */ { kind: 'assign', file, line: 211, column: 5, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
   /* 4 */ { kind: 'assign', file, line: 216, column: 5, text: 'installed := ring', field: 'installed' },
   /* 5 */ { kind: 'assign', file, line: 217, column: 5, text: 'witnesses := members', field: 'witnesses' },
   /* 6 */ { kind: 'assign', file, line: 218, column: 5, text: 'decisive := false', field: 'decisive' },
@@ -833,11 +834,11 @@ const sitesOfWatchdogWitness: readonly Site[] = [
   /* 12 */ { kind: 'where', file, line: 248, column: 39, text: 'ring == installed' },
   /* 13 */ { kind: 'assign', file, line: 250, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
   /* 14 */ { kind: 'assign', file, line: 251, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 256, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 256, column: 33, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
   /* 16 */ { kind: 'where', file, line: 257, column: 35, text: 'done' },
   /* 17 */ { kind: 'assign', file, line: 257, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 258, column: 43, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 259, column: 32, text: 'ring == installed and node in keys(waiting)' },
+  /* 18 */ { kind: 'where', file, line: 258, column: 48, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 259, column: 39, text: 'ring == installed and node in keys(waiting)' },
   /* 20 */ { kind: 'assign', file, line: 260, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
   /* 21 */ { kind: 'when', file, line: 261, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
   /* 22 */ { kind: 'assign', file, line: 262, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
@@ -874,7 +875,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: '8c600644f26b59541871648bb337b4b8e028a2f9fc3111aed82c7e06632f9dc9',
+  hash: 'cf413e5bcf60878a111ade4946648f1aaefe8d2fcd0a9f9df077240f864d2cf0',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

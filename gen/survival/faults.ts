@@ -24,8 +24,17 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Ending, type Job, ended, forgiven, ownOf, runs, sorted, untouched } from '../cluster/outcomes.ts'
-import { absent, down, present } from '../cluster/peers.ts'
+import {
+  type Ending,
+  type Job,
+  emptyHistory,
+  nodeHistoryOf,
+  runs,
+  sorted,
+  withAgentResult,
+  withFailuresCleared,
+} from '../cluster/outcomes.ts'
+import { asFenced, asLost, asOnline } from '../cluster/peers.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome, Promotion } from '../policy/cib.ts'
 import { infinity } from '../policy/scores.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
@@ -324,7 +333,7 @@ export function befallen(cluster: Situation, survey: Survey, setup: Site_, event
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:105) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:111) */
 export function asRecorded(cib: Cib): Situation {
   return alter(situationOf(alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => rested(n))) })), {
     silent: setOf<string>(
@@ -335,32 +344,32 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:111)
+ * (spec/survival/faults.mu:117)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '113:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '119:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:116)
+ * (spec/survival/faults.mu:122)
  */
 export function gathered(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '117:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '123:78'))),
   )
   for (const h2 of union(onRing(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '119:17'))) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '125:17'))) {
       cluster2 = returned(cluster2, setup, h2)
     }
   }
   for (const h3 of union(onRing(cluster2.cib), satellites).items) {
     const transient = lacking(
-      concat(itemAt(cluster2.cib.nodes, h3, '122:29').transient, itemAt(setup.attributes, h3, '122:62')),
+      concat(itemAt(cluster2.cib.nodes, h3, '128:29').transient, itemAt(setup.attributes, h3, '128:62')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -368,8 +377,8 @@ export function gathered(cluster: Situation, setup: Site_): Situation {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          present(itemAt(cluster2.cib.nodes, h3, '123:37'), alter(ownAt(cluster2, h3), { transient })),
-          '123:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '129:38'), alter(ownAt(cluster2, h3), { transient })),
+          '129:5',
         ),
       }),
     })
@@ -387,7 +396,7 @@ export function gathered(cluster: Situation, setup: Site_): Situation {
 /**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:132)
+ * (spec/survival/faults.mu:138)
  */
 export function confined(cluster: Situation, other: Cib): Situation {
   const removed = without(
@@ -412,7 +421,7 @@ export function confined(cluster: Situation, other: Cib): Situation {
 
 /**
  * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:148)
+ * (spec/survival/faults.mu:154)
  */
 export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
@@ -428,7 +437,7 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   })
 }
 
-/** spec/survival/faults.mu:158 */
+/** spec/survival/faults.mu:164 */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -447,7 +456,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:172)
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:178)
  */
 export function rested(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -461,14 +470,14 @@ export function rested(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:179 */
+/** spec/survival/faults.mu:185 */
 export function over(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:185)
+ * (spec/survival/faults.mu:191)
  */
 export function parted(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
@@ -476,7 +485,7 @@ export function parted(given2: Situation, side: SortedSet<number>): Situation {
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, absent(itemAt(cluster.cib.nodes, h, '188:52')), '188:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '194:52')), '194:21'),
       }),
     })
   }
@@ -485,14 +494,14 @@ export function parted(given2: Situation, side: SortedSet<number>): Situation {
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:193)
+ * (spec/survival/faults.mu:199)
  */
 export function disconnected(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '194:14')
+  const node = itemAt(cluster2.cib.nodes, h, '200:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, absent(node), '197:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '203:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -504,7 +513,7 @@ export function disconnected(cluster: Situation, survey: Survey, h: number): Sit
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, down(node), '204:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '210:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -520,11 +529,11 @@ export function disconnected(cluster: Situation, survey: Survey, h: number): Sit
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:211)
+ * (spec/survival/faults.mu:218)
  */
 export function returned(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '212:14')
+  const node = itemAt(cluster2.cib.nodes, h, '219:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -532,16 +541,16 @@ export function returned(cluster: Situation, setup: Site_, h: number): Situation
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        present(
+        asOnline(
           alter(node, { promotions: List.of<Promotion>() }),
-          alter(untouched, {
+          alter(emptyHistory, {
             transient: lacking(
-              itemAt(setup.attributes, h, '217:41'),
+              itemAt(setup.attributes, h, '225:26'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '215:3',
+        '222:3',
       ),
     }),
   })
@@ -553,18 +562,18 @@ export function returned(cluster: Situation, setup: Site_, h: number): Situation
   return cluster2
 }
 
-/** spec/survival/faults.mu:222 */
+/** spec/survival/faults.mu:231 */
 export function marked(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
-      nodes: replaceAt(cluster2.cib.nodes, h, flagged(itemAt(cluster2.cib.nodes, h, '223:35'), name2, isSet), '223:3'),
+      nodes: replaceAt(cluster2.cib.nodes, h, flagged(itemAt(cluster2.cib.nodes, h, '232:35'), name2, isSet), '232:3'),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:229) */
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:238) */
 export function broken(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -573,7 +582,7 @@ export function broken(cluster: Situation, name2: string, hosts: SortedSet<numbe
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:233)
+ * (spec/survival/faults.mu:242)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -589,7 +598,7 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:245 */
+/** spec/survival/faults.mu:254 */
 export function monitoring(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -607,14 +616,14 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:260)
+ * (spec/survival/faults.mu:269)
  */
 export function crashed(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
   if (job !== null) return knowing(
     cluster,
     h,
-    ended(
+    withAgentResult(
       sorted(ownAt(cluster, h)),
       job,
       Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: cluster.cib.now, reason: '' }),
@@ -626,7 +635,7 @@ export function crashed(cluster: Situation, name2: string, h: number): Situation
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:276)
+ * (spec/survival/faults.mu:285)
  */
 export function expiring(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
@@ -640,16 +649,16 @@ export function expiring(cluster: Situation, survey: Survey): SortedSet<string> 
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:286)
+ * (spec/survival/faults.mu:295)
  */
 export function cleaned(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(ownOf(itemAt(cluster2.cib.nodes, h, '289:33')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '300:32')).failures.items.map(f => f.name)),
     ).items) {
-      cluster2 = knowing(cluster2, h, forgiven(ownAt(cluster2, h), name2))
+      cluster2 = knowing(cluster2, h, withFailuresCleared(ownAt(cluster2, h), name2))
     }
   }
   return cluster2

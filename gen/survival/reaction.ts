@@ -26,16 +26,16 @@ import {
   type Ending,
   type Job,
   type Own,
-  ended,
-  forgiven,
-  forgotten,
   isProbe,
-  ownOf,
+  nodeHistoryOf,
   runs,
   sorted,
-  unwatched,
+  withAgentResult,
+  withFailuresCleared,
+  withoutHistory,
+  withoutMonitor,
 } from '../cluster/outcomes.ts'
-import { down, present, updated } from '../cluster/peers.ts'
+import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
 import { type Deed, DeedShape, type Step, StepShape, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
@@ -64,19 +64,19 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:17)
+ * (spec/survival/reaction.mu:18)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:20) */
+/** A resource on a node. (spec/survival/reaction.mu:21) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:23) */
+/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:24) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
- * `failed` the defects that made an operation fail. (spec/survival/reaction.mu:27)
+ * `failed` the defects that made an operation fail. (spec/survival/reaction.mu:28)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -132,7 +132,7 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const usualWish: number = 5
 
-/** spec/survival/reaction.mu:29 */
+/** spec/survival/reaction.mu:30 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   const steps = mapValues(feasible(transition), (s, id) => withGuests(transition.work, id, s))
@@ -142,7 +142,7 @@ export function planOf(cib: Cib): Plan {
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:38)
+ * Those are omitted. (spec/survival/reaction.mu:39)
  */
 export function feasible(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -150,7 +150,7 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '43:3')
+    round(turn, 100000, '44:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -159,16 +159,16 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:52)
+ * changed to record that. (spec/survival/reaction.mu:53)
  */
 export function withGuests(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '53:16')
+  const action = itemAt(work.actions, id, '54:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:58) */
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:60) */
 export function changes(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
@@ -180,7 +180,7 @@ export function changes(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:65)
+ * (spec/survival/reaction.mu:67)
  */
 export function mostRounds(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -188,7 +188,7 @@ export function mostRounds(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. (spec/survival/reaction.mu:69)
+ * for it. (spec/survival/reaction.mu:71)
  */
 export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -201,9 +201,9 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '74:3')
+    round(turn, 100000, '76:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '76:13').deed
+      const action = valueAt(left, id, '78:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -229,13 +229,13 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   return result
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:93) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:96) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:99) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:102) */
 export function did(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -255,14 +255,14 @@ export function did(result: Round, action: Deed, survey: Survey): Round {
   } else if (action.kind === 'Ends') {
     const { host: h2, job: job2 } = action
     result2 = alter(result2, {
-      at: knowing(cluster, h2, unwatched(sorted(ownAt(cluster, h2)), recorded(ownAt(cluster, h2), job2))),
+      at: knowing(cluster, h2, withoutMonitor(sorted(ownAt(cluster, h2)), recorded(ownAt(cluster, h2), job2))),
     })
   } else if (action.kind === 'Forgives') {
     const { host: h3, name: name2 } = action
-    result2 = alter(result2, { at: knowing(cluster, h3, forgiven(ownAt(cluster, h3), name2)) })
+    result2 = alter(result2, { at: knowing(cluster, h3, withFailuresCleared(ownAt(cluster, h3), name2)) })
   } else if (action.kind === 'Forgets') {
     const { host: h4, name: name3 } = action
-    result2 = alter(result2, { at: knowing(cluster, h4, forgotten(ownAt(cluster, h4), name3)) })
+    result2 = alter(result2, { at: knowing(cluster, h4, withoutHistory(ownAt(cluster, h4), name3)) })
   } else if (action.kind === 'Fences') {
     const { host: h5, action: fenceAction } = action
     result2 = alter(result2, { at: fenceAction === 'on' ? admitted(cluster, h5) : gone(cluster, h5) })
@@ -275,7 +275,7 @@ export function did(result: Round, action: Deed, survey: Survey): Round {
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:123)
+ * (spec/survival/reaction.mu:130)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -283,7 +283,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:126)
+ * (spec/survival/reaction.mu:133)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -313,25 +313,25 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** spec/survival/reaction.mu:142 */
+/** spec/survival/reaction.mu:149 */
 export function ownAt(cluster: Situation, h: number): Own {
-  return ownOf(itemAt(cluster.cib.nodes, h, '142:51'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '149:67'))
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:145)
+ * (spec/survival/reaction.mu:152)
  */
 export function knowing(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '146:14')
+  const node = itemAt(cluster2.cib.nodes, h, '153:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        kindOf(node) === 'cluster' || isSatellite(node) ? updated(node, history) : present(node, history),
-        '147:3',
+        kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
+        '154:3',
       ),
     }),
   })
@@ -340,7 +340,7 @@ export function knowing(cluster: Situation, h: number, history: Own): Situation 
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:152)
+ * anonymous clones too. (spec/survival/reaction.mu:160)
  */
 export function recorded(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -354,29 +354,29 @@ export function recorded(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:162)
+ * (spec/survival/reaction.mu:170)
  */
 export function gone(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(flagged(down(itemAt(cluster2.cib.nodes, h, '164:27')), '#node-unfenced', false), {
+  const node = alter(flagged(asFenced(itemAt(cluster2.cib.nodes, h, '172:31')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '166:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '174:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = recounted(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '170:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '178:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:174 */
+/** spec/survival/reaction.mu:182 */
 export function admitted(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -384,8 +384,8 @@ export function admitted(cluster: Situation, h: number): Situation {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        flagged(flagged(itemAt(cluster2.cib.nodes, h, '175:43'), '#node-unfenced', true), '#device-changed', false),
-        '175:3',
+        flagged(flagged(itemAt(cluster2.cib.nodes, h, '183:43'), '#node-unfenced', true), '#device-changed', false),
+        '183:3',
       ),
     }),
   })
@@ -394,14 +394,14 @@ export function admitted(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:179)
+ * (spec/survival/reaction.mu:187)
  */
 export function succeeded(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = ownAt(given2, h)
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
   const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
-  const cluster = knowing(given2, h, ended(sorted(history), job, ending, true))
+  const cluster = knowing(given2, h, withAgentResult(sorted(history), job, ending, true))
   if (job.task === 'stop') {
     return withdrawn(cluster, h, job)
   }
@@ -422,15 +422,20 @@ export function succeeded(given2: Situation, h: number, job: Job, survey: Survey
   }
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:196) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:204) */
 export function connected(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '198:16')
+    const node = itemAt(cluster2.cib.nodes, h, '206:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
-          nodes: replaceAt(cluster2.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '200:7'),
+          nodes: replaceAt(
+            cluster2.cib.nodes,
+            h,
+            flagged(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
+            '208:7',
+          ),
         }),
       })
     }
@@ -440,7 +445,7 @@ export function connected(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative score remains.
- * (spec/survival/reaction.mu:206)
+ * (spec/survival/reaction.mu:214)
  */
 export function withdrawn(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -449,14 +454,14 @@ export function withdrawn(cluster: Situation, h: number, job: Job): Situation {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '207:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '215:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '209:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '217:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '207:3',
+        '215:3',
       ),
     }),
   })
@@ -466,7 +471,7 @@ export function withdrawn(cluster: Situation, h: number, job: Job): Situation {
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:218)
+ * (spec/survival/reaction.mu:226)
  */
 export function wishing(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -477,13 +482,13 @@ export function wishing(cluster: Situation, h: number, job: Job): Situation {
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '221:14',
+      '229:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '223:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '231:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '224:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '232:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -491,13 +496,13 @@ export function wishing(cluster: Situation, h: number, job: Job): Situation {
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '225:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '233:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '226:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '234:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '225:7',
+            '233:7',
           ),
         }),
       })
@@ -509,11 +514,11 @@ export function wishing(cluster: Situation, h: number, job: Job): Situation {
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:235)
+ * (spec/survival/reaction.mu:243)
  */
 export function broke(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' || truth(merged(cluster.cib.settings, nobody), 'start-failure-is-fatal', true)
-  const history = ended(
+  const history = withAgentResult(
     sorted(ownAt(cluster, h)),
     job,
     Ending$({ status: 0, code: 1, at: cluster.cib.now, reason: '' }),
@@ -522,11 +527,11 @@ export function broke(cluster: Situation, h: number, job: Job, survey: Survey): 
   return knowing(
     cluster,
     h,
-    fatal ? history : withCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '238:93').threshold)),
+    fatal ? history : withCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '254:68').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:241 */
+/** spec/survival/reaction.mu:258 */
 export function withCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -11,7 +11,7 @@
 /// dampened values are eventually written (`written`, in `AttributeDampened`).
 
 use totem/types: Ring, Regular, Transitional
-use cluster/controller: Announce, Announced, AttributesAre, Obey, Synchronized
+use cluster/messages: Announce, Announced, AttributesChanged, ApplyRequest, Synchronized
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, writtenOf
 
 /// `NotMember`: the node is offline, or has restarted since the request. `TooMany`: it already has `mostAttributes`.
@@ -108,7 +108,7 @@ machine Attributes {
     }
   }
 
-  on Obey(order) {
+  on ApplyRequest(order) {
     when order is ConfirmFenced(node) and node not in holders else "the input does not report a fenced node"
     noteFenced(node)
   }
@@ -195,6 +195,6 @@ machine Attributes {
   /// Passes the written values to the controller.
   routine publish() {
     let all = { n: writtenOf(attributes) for n, attributes in table }
-    emit AttributesAre(written: { n: values for n, values in all where values != {} })
+    emit AttributesChanged(written: { n: values for n, values in all where values != {} })
   }
 }

@@ -2,7 +2,7 @@
 /// longer ask the cluster, and must not let a lease expire while resources that depend on it stay active.
 
 use cluster/peers: isOnline
-use cluster/steps: decided
+use cluster/steps: runScheduler
 use cluster/ticket-loss: dependencies, dependents, mayHave
 use policy/cib: Cib, Ticket
 use policy/state: Work
@@ -16,7 +16,7 @@ fn departureOf(cib: Cib, host: int, unprobed: set<text>): Departure {
   let others = [cib.nodes[h] for h in indices(cib.nodes) where h != host]
   var departure = Departure(activeHere: {}, activeElsewhere: {}, lastNode: no node in others: isOnline(node))
   if dependencies(cib) == [] { return departure }
-  let work = decided(cib).work
+  let work = runScheduler(cib).work
   for t in dependencies(cib) {
     let names = dependents(cib, t)
     if names meets unprobed or mayHave(cib.nodes[host], names) {

@@ -11,16 +11,23 @@ type Content =
   | Delta(source: text, compiled: text)
 
 /// The description of an edit in the history. `at` is in seconds. `undo` restores the previous XML, and `bytes` is its size.
-type Remark = { at: int, summary: text, undo: text, bytes: int }
+type EditDescription as "Remark" = { at: int, summary: text, undo: text, bytes: int }
 
 /// An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
 /// the resources whose parameters it changes. `resolves`: the operator has dealt with the preserved conflicts. The XML includes the
 /// standby state of every node.
-type Edit = { token: text, base: Revision, content: Content, changed: set<text>, resolves: bool, remark: Remark }
+type Edit = {
+  token: text,
+  base: Revision,
+  content: Content,
+  changed: set<text>,
+  resolves: bool,
+  remark: EditDescription
+}
 
 /// The record that the edit with this token produced this epoch.
 type Receipt = { token: text, epoch: int }
-type HistoryEntry = { epoch: int, origin: Node, remark: Remark }
+type HistoryEntry = { epoch: int, origin: Node, remark: EditDescription }
 
 /// `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
 /// configuration, so the two always agree. `history` lists the newest edit first.
@@ -36,7 +43,7 @@ fn tookEffect(log: EditLog, origin: Node, edit: Edit): bool = match get(log.rece
 }
 
 /// Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
-fn logged(log: EditLog, origin: Node, edit: Edit, epoch: int): EditLog {
+fn withEditLogged(log: EditLog, origin: Node, edit: Edit, epoch: int): EditLog {
   var history = [HistoryEntry(epoch: epoch, origin: origin, remark: edit.remark)]
   var bytes = 0
   for entry in take(log.history, longestHistory - 1) {

@@ -7,23 +7,24 @@
 /// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
 /// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
 
-use cluster/controller: Planned, Execute, CancelRecurring, Finished, Drain, Run, Ended, Settles, Released
-use cluster/outcomes: Job, Ending, Instance, failed, sameResource
-use cluster/recovery: Notice, givenUp, noticesOn
+use cluster/controller: ReadyToExit
+use cluster/messages: Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited, SettlingRequested
+use cluster/outcomes: Job, AgentResult, Instance, failed, sameResource
+use cluster/recovery: RecoveryHint, settlingStopsDue, recoveryHintsOn
 
 /// Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
-signal Noticed(job: Job, notice: Notice)
+signal HintSupplied as "Noticed"(job: Job, notice: RecoveryHint)
 
-fn subject(job: Job): Instance = Instance(name: job.name, number: job.number)
+fn instanceOfJob(job: Job): Instance = Instance(name: job.name, number: job.number)
 
 /// Operations by resource instance. `jobsOfInstance` returns those of a job's instance, and `withJobs` sets them.
 type Jobs = map<Instance, list<Job>>
-fn beside(jobs: Jobs, job: Job): list<Job> = get(jobs, subject(job)) ?? []
-fn replaced(jobs: Jobs, job: Job, now: list<Job>): Jobs =
-  if now == [] then jobs - { subject(job) } else jobs + { subject(job): now }
-fn has(jobs: Jobs, job: Job): bool = exists j in beside(jobs, job): j == job
-fn plus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, append(beside(jobs, job), job))
-fn minus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, [j for j in beside(jobs, job) where j != job])
+fn jobsOfInstance(jobs: Jobs, job: Job): list<Job> = get(jobs, instanceOfJob(job)) ?? []
+fn withJobs(jobs: Jobs, job: Job, now: list<Job>): Jobs =
+  if now == [] then jobs - { instanceOfJob(job) } else jobs + { instanceOfJob(job): now }
+fn has(jobs: Jobs, job: Job): bool = exists j in jobsOfInstance(jobs, job): j == job
+fn plus(jobs: Jobs, job: Job): Jobs = withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
+fn minus(jobs: Jobs, job: Job): Jobs = withJobs(jobs, job, [j for j in jobsOfInstance(jobs, job) where j != job])
 
 machine Executor {
   state {
@@ -34,62 +35,62 @@ machine Executor {
     /// The active recurring operations, whether running or between runs.
     recurring: Jobs = {}
     /// The recovery hint for each stop on this node, until the stop ends.
-    notices: map<Job, Notice> = {}
+    notices: map<Job, RecoveryHint> = {}
     /// Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned.
     promised: set<Job> = {}
     /// The daemon exits once its non-recurring operations have ended.
     draining: bool = false
   }
   /// The interval of a recurring operation.
-  timer again(job: Job) = 10s
+  timer nextRun as "again"(job: Job) = 10s
 
   on Planned(transition, host) {
-    notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }
-    for job, notice in givenUp(transition, host, promised) { settle(job, notice) }
+    notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }
+    for job, notice in settlingStopsDue(transition, host, promised) { settle(job, notice) }
   }
 
-  on Noticed(job, notice) { notices[job] := notice }
+  on HintSupplied(job, notice) { notices[job] := notice }
 
   /// A non-recurring action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
   on Execute(job, action) {
     if job.interval > 0 {
-      recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))
+      recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))
     } else if action >= 0 and job.task not in { "notify", "reload-agent" } {
-      rest(beside(recurring, job))
+      cancelRecurring(jobsOfInstance(recurring, job))
     }
     run(job)
   }
   on CancelRecurring(job) {
-    rest([j for j in beside(recurring, job) where j.interval == job.interval])
+    cancelRecurring([j for j in jobsOfInstance(recurring, job) where j.interval == job.interval])
   }
-  on again(job) { run(job) }
+  on nextRun(job) { run(job) }
 
   /// Cancels recurring operations.
-  routine rest(jobs: list<Job>) {
+  routine cancelRecurring(jobs: list<Job>) {
     for job in jobs {
-      cancel again(job)
+      cancel nextRun(job)
       recurring := minus(recurring, job)
       queue := minus(queue, job)
     }
   }
 
   routine run(job: Job) {
-    if exists j in beside(running, job): not gives(j, job) {
+    if exists j in jobsOfInstance(running, job): not yieldsTo(j, job) {
       queue := plus(queue, job)
     } else {
       running := plus(running, job)
-      emit Run(job, notice: get(notices, job))
+      emit RunAgent(job, notice: get(notices, job))
     }
   }
   /// Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
-  fn gives(current: Job, next: Job): bool = current.interval > 0 and next.task in { "stop", "demote" }
+  fn yieldsTo(current: Job, next: Job): bool = current.interval > 0 and next.task in { "stop", "demote" }
 
-  on Ended(job, ending) {
+  on AgentExited(job, ending) {
     when has(running, job) else "the operation is not running"
     running := minus(running, job)
-    concluded(job, ending)
+    updateAnnouncedRestarts(job, ending)
     report(job, ending)
-    if first(beside(queue, job)) is Some(next) and beside(running, job) == [] {
+    if first(jobsOfInstance(queue, job)) is Some(next) and jobsOfInstance(running, job) == [] {
       queue := minus(queue, next)
       run(next)
     }
@@ -97,10 +98,10 @@ machine Executor {
   }
 
   /// Passes a result to the controller, and schedules the next run of a recurring operation.
-  routine report(job: Job, ending: Ending) {
+  routine report(job: Job, ending: AgentResult) {
     when job.task != "settle" else "the result of a settling stop is not recorded"
     when job.interval == 0 or has(recurring, job) else "it was cancelled meanwhile"
-    if job.interval > 0 { arm again(job) for job.interval * 1ms }
+    if job.interval > 0 { arm nextRun(job) for job.interval * 1ms }
     emit Finished(job, ending)
   }
 
@@ -111,29 +112,29 @@ machine Executor {
   routine release() {
     when draining and no _, all in running: exists j in all: j.interval == 0 else "it stays"
     draining := false
-    emit Released
+    emit ReadyToExit
   }
 
   // ---------------------------------------------------------------- settling stops
 
   /// Whether the hint for this stop announces a restart on this node.
-  fn promises(job: Job): bool = job in keys(notices) and notices[job].planned == Local
+  fn announcesRestart(job: Job): bool = job in keys(notices) and notices[job].planned == Local
 
-  on Settles(job) {
-    when promises(job) else "the stop announced no local restart"
+  on SettlingRequested(job) {
+    when announcesRestart(job) else "the stop announced no local restart"
     promised := { j for j in promised where not sameResource(j, job) } + { job }
   }
 
   /// An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
-  routine concluded(job: Job, ending: Ending) {
-    if job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job) {
+  routine updateAnnouncedRestarts(job: Job, ending: AgentResult) {
+    if job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job) {
       promised := { j for j in promised where not sameResource(j, job) }
     }
     notices := notices - { job }
   }
 
   /// Runs a settling stop, which informs the agent that the announced restart will not happen.
-  routine settle(stop: Job, notice: Notice) {
+  routine settle(stop: Job, notice: RecoveryHint) {
     let job = stop with { task: "settle" }
     promised := promised - { stop }
     notices[job] := notice

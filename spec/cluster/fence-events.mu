@@ -1,6 +1,6 @@
 /// The entries of the fencing history, and the rule for retaining them.
 
-type Means = ByDevice | ByWatchdog | ByOperator
+type FenceMethod as "Means" = ByDevice | ByWatchdog | ByOperator
 
 /// `number` is higher than that of every event known to the `executor`, so a wrong clock cannot reorder the history. `origin` is the
 /// node on which an operator requested the fencing, if any. `at` is the executor's time, in milliseconds since 1970.
@@ -10,7 +10,7 @@ type FenceEvent = {
   action: text,
   executor: Node,
   origin: Node?,
-  means: Means,
+  means: FenceMethod,
   done: bool,
   at: int
 }

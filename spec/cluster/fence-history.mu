@@ -6,10 +6,10 @@
 /// (`bounded`).
 
 use totem/types: Regular, SyncDone
-use cluster/controller: Announce, Announced, FencingOrdered, Obey
-use cluster/fence-events: FenceEvent, Means, retained
+use cluster/messages: Announce, Announced, FencingOrdered, ApplyRequest
+use cluster/fence-events: FenceEvent, FenceMethod, retained
 use cluster/fence-scheduler: FencingFailed
-use cluster/fencer: FencingOver, Survey, selfReset
+use cluster/fencer: FencingOver, QueryTopology, selfReset
 
 /// Asks the runtime to set an event's time. `EventDated` is the answer.
 signal DateEvent(event: FenceEvent)
@@ -42,14 +42,14 @@ machine FenceHistory {
     for node in keys(awaited) & members { conclude(node, Interrupted) }
   }
   on SyncDone {
-    if events != {} { emit Announce(msg: KnowsFencings(events)) }
+    if events != {} { emit Announce(msg: FenceHistorySync(events)) }
   }
 
   on FencingOrdered(node, request, origin) {
     origins[node] := origin
     if origin == self { awaited[node] := request.action }
   }
-  on Survey(node) { attempted := attempted - { node } + origins & { node } }
+  on QueryTopology(node) { attempted := attempted - { node } + origins & { node } }
 
   on FencingOver(node, action, done, succeeded) {
     when done else "the next member tries"
@@ -63,13 +63,13 @@ machine FenceHistory {
     if fencers[0] == self { record(node, action, get(origins, node), ByDevice, false) }
     origins := origins - { node }
   }
-  on Obey(order, from) {
+  on ApplyRequest(order, from) {
     when order is ConfirmFenced(node) and from == self
       else "the request is not a fencing confirmation made on this node"
     record(node, "off", Some(self), ByOperator, true)
   }
 
-  routine record(target: Node, action: text, origin: Node?, means: Means, done: bool) {
+  routine record(target: Node, action: text, origin: Node?, means: FenceMethod, done: bool) {
     let number = max([0] + [e.number for e in events]) + 1
     emit DateEvent(
       event: FenceEvent(
@@ -92,7 +92,7 @@ machine FenceHistory {
 
   on Announced(msg) {
     match msg {
-      KnowsFencings(theirs) => merge(theirs)
+      FenceHistorySync(theirs) => merge(theirs)
       FencingEnded(event) => {
         merge({ event })
         when event.action != "on" else "operators do not request unfencing"

@@ -8,7 +8,7 @@
 /// (`recovers`), and `ClusterSplitLevel` checks the same for a level of two devices.
 
 use totem/types: Ring, Regular
-use cluster/controller: Announce, Announced, FencingNeeded, FencingOrdered
+use cluster/messages: Announce, Announced, FencingNeeded, FencingOrdered
 use cluster/fence-levels: Call
 use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver, Rejoined, Reappeared
 
@@ -118,7 +118,7 @@ machine FenceScheduler {
         endOrder(node)
       }
       Unfenced(node, done) where not done => passOn(node, from, {})
-      Brings(ring, report) where Some(ring) == formed => {
+      StateReport(ring, report) where Some(ring) == formed => {
         emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
         incarnations[from] := report.since
       }

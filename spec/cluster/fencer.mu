@@ -33,11 +33,11 @@ signal SwitchedOffLate(node: Node)
 /// An attempt was abandoned after these devices had switched off their supplies of the node.
 signal LeftSwitchedOff(node: Node, devices: set<text>)
 /// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
-signal Survey(node: Node)
-signal Surveyed(node: Node, topology: Topology)
+signal QueryTopology as "Survey"(node: Node)
+signal TopologyResult as "Surveyed"(node: Node, topology: Topology)
 /// Asks the runtime to call a fence agent. `FenceAgentResult` is the result.
-signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
-signal Shot(device: text, node: Node, done: bool)
+signal CallFenceAgent as "Shoot"(device: text, node: Node, name: text, action: text, timeout: int)
+signal FenceAgentResult as "Shot"(device: text, node: Node, done: bool)
 /// From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level.
 signal SelfFencing(nodes: set<Node>)
 /// To `cluster/watchdog`: wait, on this ring, until the node's watchdog has reset it. `ResetOver` is the result.
@@ -58,7 +58,7 @@ type Attempt = { request: Request, calls: list<Call>, fallbacks: list<list<Call>
 machine Fencer {
   state {
     /// The members of the current ring.
-    heard: set<Node> = {}
+    currentMembers as "heard": set<Node> = {}
     /// The open requests, by target.
     wanted: map<Node, Request> = {}
     /// The attempts in progress, by target. They outlast rings, because fencing a member causes a new ring.
@@ -74,9 +74,9 @@ machine Fencer {
     wanted := {}
     for node in keys(attempts) {
       // The target is a member, or may have been in a partition with the nodes that have joined.
-      if node in members or not members subset heard { attempts[node].void := true }
+      if node in members or not members subset currentMembers { attempts[node].void := true }
     }
-    heard := members
+    currentMembers := members
   }
 
   /// If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
@@ -109,12 +109,12 @@ machine Fencer {
     if wanted[node].delay > 0 {
       arm delay(node) for wanted[node].delay * 1ms
     } else {
-      emit Survey(node)
+      emit QueryTopology(node)
     }
   }
-  on delay(node) { emit Survey(node) }
+  on delay(node) { emit QueryTopology(node) }
 
-  on Surveyed(node, topology) {
+  on TopologyResult(node, topology) {
     when node in keys(wanted) and node not in keys(attempts) else "a new ring was installed meanwhile"
     let request = wanted[node]
     let levels = [queriesOf(l) + callsOf(l, request.action) for l in levelsOf(topology, request.action)]
@@ -164,8 +164,8 @@ machine Fencer {
     let request = attempts[node].request
     match first(calls) {
       None => finish(node, true)
-      Some(c) where c.device in request.barred => emit Shot(device: c.device, node: node, done: false)
-      Some(c) => emit Shoot(
+      Some(c) where c.device in request.barred => emit FenceAgentResult(device: c.device, node: node, done: false)
+      Some(c) => emit CallFenceAgent(
         device: c.device,
         node: node,
         name: request.name,
@@ -175,7 +175,7 @@ machine Fencer {
     }
   }
 
-  on Shot(device, node, done) {
+  on FenceAgentResult(device, node, done) {
     when node in keys(attempts) and attempts[node].calls[0].device == device
       else "no call of this device is in progress"
     let attempt = attempts[node]

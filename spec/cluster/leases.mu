@@ -11,7 +11,8 @@
 /// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
 use totem/types: Ring, Regular
-use cluster/controller: Grant, Place, Announce, Announced, Ask, Obey, Synchronized, TicketsAre, earlier
+use cluster/messages: Grant, SequenceNumber, Announce, Announced, SubmitRequest, ApplyRequest, Synchronized,
+  TicketsChanged, precedes
 
 /// To the runtime: a lease has expired on this node.
 signal LeaseExpired(ticket: text)
@@ -19,7 +20,7 @@ signal LeaseExpired(ticket: text)
 machine Leases {
   durable {
     /// For each ticket, the sequence number of its last stored revocation.
-    revoked: map<text, Place> = {}
+    revoked: map<text, SequenceNumber> = {}
   }
   state {
     /// The grants that this node reports on a new ring: the leases that it times itself, and the grants without expiry.
@@ -27,13 +28,13 @@ machine Leases {
     /// The valid grants, which are the same on all members of the ring.
     grants: map<text, Grant> = {}
     /// The latest revocation or expiry of each ticket, likewise.
-    revocations: map<text, Place> = {}
+    revocations: map<text, SequenceNumber> = {}
     /// The current ring, and the number of grants made on it.
-    position: Place = Place(ring: Ring(rep: self, seq: 0), index: 0)
+    position: SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0)
   }
   timer expires(ticket: text) = 600s
 
-  on Regular(ring) { position := Place(ring: ring, index: 0) }
+  on Regular(ring) { position := SequenceNumber(ring: ring, index: 0) }
 
   /// `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
   on Synchronized {
@@ -41,41 +42,42 @@ machine Leases {
     revocations := {}
     publish()
     if held != {} or revoked != {} {
-      emit Announce(msg: Holds(ring: position.ring, grants: held, revoked: revoked))
+      emit Announce(msg: TicketReport(ring: position.ring, grants: held, revoked: revoked))
     }
   }
 
   on Announced(msg) {
     match msg {
-      Holds(ring, theirs, theirRevocations) where ring == position.ring => merge(theirs, theirRevocations)
+      TicketReport(ring, theirs, theirRevocations) where ring == position.ring => merge(theirs, theirRevocations)
       Expired(ring, ticket, place) where ring == position.ring => merge({}, { ticket: place })
       _ => ignore "the message is for another machine, or from an earlier ring"
     }
   }
 
   /// Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
-  routine merge(theirs: map<text, Grant>, theirRevocations: map<text, Place>) {
+  routine merge(theirs: map<text, Grant>, theirRevocations: map<text, SequenceNumber>) {
     revocations :=
-      revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or earlier(revocations[t], p) }
+      revocations
+        + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }
     grants := valid(
-      grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) }
+      grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) }
     )
     // A node that missed a renewal does not know when the lease ends, so it stops reporting the grant.
-    held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })
+    held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })
     held := valid({ t: g for t, g in grants where not g.leased } + held)
     publish()
   }
   /// The grants that are later than their ticket's last revocation.
   fn valid(some: map<text, Grant>): map<text, Grant> =
-    { t: g for t, g in some where t not in keys(revocations) or earlier(revocations[t], g.place) }
-  routine publish() { emit TicketsAre(tickets: { t: g.standby for t, g in grants }) }
+    { t: g for t, g in some where t not in keys(revocations) or precedes(revocations[t], g.place) }
+  routine publish() { emit TicketsChanged(tickets: { t: g.standby for t, g in grants }) }
 
-  on Ask(order) {
+  on SubmitRequest(order) {
     when order is LeaseTicket(ticket, validFor, _) else "the request is not for a lease"
     arm expires(ticket) for validFor
   }
 
-  on Obey(order, from) {
+  on ApplyRequest(order, from) {
     match order {
       LeaseTicket(ticket, validFor, standby) => {
         grant(ticket, standby, true)

@@ -3,3 +3,297 @@
 /// `ControllerMessage` lists the multicasts between members. The signals from `RunAgent` to `TicketStopped` go to and from the runtime.
 /// Those from `FirstCib` onwards connect the machines of one node. `cluster/controller` describes a normal run.
 
+use totem/types: Ring
+use policy/cib: Cib
+use policy/scheduler: Transition
+use policy/unpack/nodes: isSatellite
+use policy/values: Value
+use cluster/outcomes: Job, AgentResult, Instance, NodeHistory
+use cluster/edits: Edit, EditLog
+use cluster/fence-events: FenceEvent
+use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
+use cluster/fence-levels: Call
+use cluster/fencer: Request
+use cluster/peers: Absence
+use cluster/recovery: RecoveryHint
+use cluster/remote-messages: RemoteReport, Directive, RemoteSession
+use cluster/revisions: Revision
+use cluster/nodelist: Snapshot
+
+/// A sequence number in the total order: a ring, and the number of events counted on it so far.
+type SequenceNumber as "Place" = { ring: Ring, index: int }
+
+/// A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
+/// `hosts` maps each node id to its index in `cib.nodes`.
+type Cluster = { source: text, cib: Cib, hosts: map<Node, int> }
+/// A member's copy of the CIB, including status, as of sequence number `place`.
+type Replica = { place: SequenceNumber, cluster: Cluster }
+/// The configuration as it is stored and replicated, without status.
+///
+/// - `lineage`: its revision, followed by the ancestors of that revision (see `cluster/revisions`).
+/// - `standby`: the standby settings made by `SetStandby`, which override the CIB.
+/// - `defined`: for each resource, the revision at which its parameters last changed.
+/// - `imported`: the revision that was taken over from a release that stored no lineage.
+/// - `edits`: the receipts and history of edits (see `cluster/edits`).
+type Configuration = {
+  cluster: Cluster,
+  lineage: list<Revision>,
+  standby: map<Node, bool>,
+  defined: map<text, Revision>,
+  imported: Revision?,
+  edits: EditLog
+}
+/// A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
+type Grant = { place: SequenceNumber, standby: bool, leased: bool }
+
+/// The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
+///
+/// - `quorate`: votequorum on the sender reports quorum.
+/// - `fresh`: the sender has not been part of a running cluster since its daemon started.
+/// - `departed`: the sender has completed its shutdown and only has to exit.
+/// - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
+/// - `panics`: the sender's cluster has had quorum at some time.
+/// - `now`: the cluster time known to the sender, in seconds.
+/// - `own`: the sender's resource history and fail counts.
+/// - `cleanups`: resources on the sender whose cleanup is still to be done.
+/// - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
+/// - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
+type MemberStatus as "Report" = {
+  quorate: bool,
+  fresh: bool,
+  departed: bool,
+  since: int,
+  panics: bool,
+  now: int,
+  own: NodeHistory,
+  cleanups: set<text>,
+  unprobed: set<Job>,
+  absences: map<Node, Absence>,
+  seen: map<Node, int>
+}
+
+/// A request to the cluster, from an operator or from the daemon itself.
+type ClusterRequest as "Order" =
+  // Replaces the CIB. `changed` lists the resources whose parameters differ, and which therefore restart or reload.
+  | Configure(cluster: Cluster, changed: set<text>)
+  // Puts a node in standby, or takes it out.
+  | SetStandby(node: Node, on: bool)
+  // Changes the CIB by compare-and-swap: the edit applies only to the revision that it names. Daemons send this instead of the two
+  // requests above.
+  | Revise(edit: Edit)
+  // Revokes a ticket, or grants it for as long as the cluster runs.
+  | SetTicket(ticket: text, granted: bool, standby: bool)
+  // Grants a ticket for a limited time, or renews such a grant.
+  | LeaseTicket(ticket: text, validFor: duration, standby: bool)
+  // Clears a resource's fail counts and history on all online nodes, so that it is probed again.
+  | CleanUp(resource: text)
+  // The same on one node.
+  | CleanUpOn(resource: text, node: Node)
+  // The operator confirms that the node is powered off, as with `stonith_admin --confirm`.
+  | ConfirmFenced(node: Node)
+  // Fences a node. `action` is reboot or off.
+  | Fence(node: Node, action: text)
+  // The sender wants to shut down, so its resources must move or stop.
+  | RequestShutdown as "Retire"
+  // Changes nothing. Its acknowledgement shows that all members have processed every earlier message.
+  | Barrier
+
+/// The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
+/// was sent on an earlier ring.
+type ControllerMessage as "CibWord" =
+  // Replication (`cluster/replication`).
+  // The digest of the sender's CIB text, sent before `RevisionOffer`.
+  | HasDigest(ring: Ring, digest: text)
+  // The sender's revision, on a new ring. `served`: the sender has been in a quorate ring since it started.
+  | RevisionOffer as "Offers"(ring: Ring, revision: Revision, served: bool)
+  // The whole configuration, from the member with the newest revision.
+  | CibSync as "Hands"(ring: Ring, configuration: Configuration)
+  // The revisions that lost a conflict and that the sender preserves for the operator.
+  | ConflictReport as "KeepsAside"(revisions: list<Revision>)
+  // A request. `base` is the epoch of the sender's configuration when the request was made.
+  | RequestSubmitted as "Asked"(id: int, order: ClusterRequest, base: int)
+  // The sender has applied and stored request `id` of node `asker`.
+  | Applied(asker: Node, id: int)
+  // The node list in the sender's corosync.conf (see `cluster/nodelist`).
+  | NodelistReport as "Lists"(snapshot: Snapshot)
+  // Tickets (`cluster/leases`).
+  // The grants and revocations that the sender knows, on a new ring.
+  | TicketReport as "Holds"(ring: Ring, grants: map<text, Grant>, revoked: map<text, SequenceNumber>)
+  // The lease that was granted at `place` has expired on the sender.
+  | Expired(ring: Ring, ticket: text, place: SequenceNumber)
+  // Fencing history (`cluster/fence-history`).
+  // A new entry.
+  | FencingEnded(event: FenceEvent)
+  // The sender's whole history, on a new ring.
+  | FenceHistorySync as "KnowsFencings"(events: set<FenceEvent>)
+  // Watchdog fencing (`cluster/watchdog`).
+  // Asks to renew the sender's lease. `deadline` bounds the time until its watchdog resets it; `None` retracts the deadline.
+  | Heartbeat(ring: Ring, deadline: duration?)
+  // Acknowledges a heartbeat of `node`.
+  | HeartbeatAck(ring: Ring, node: Node)
+  // Asks every member to wait for `time`, by when the watchdog of the lost `node` has fired.
+  | ResetWaitRequest as "AwaitsReset"(ring: Ring, node: Node, time: duration)
+  // The sender has waited that long.
+  | ResetWaitDone as "Waited"(ring: Ring, node: Node)
+  // Transient node attributes (`cluster/attributes`).
+  // The sender's own attributes, on a new ring.
+  | AttributesOf(ring: Ring, snapshot: AttributeSnapshot)
+  // An update, for incarnation `since` of the node that it names.
+  | AttributeSet(ring: Ring, id: int, update: AttributeUpdate, since: int)
+  // The dampening delay of an attribute has ended.
+  | AttributeFlush(ring: Ring, name: text)
+  // Satellites (`cluster/remote-nodes`).
+  // On a new ring: the satellites whose grace period the sender saw expire, and those that it knows to be `vetted`.
+  | OverdueSatellites as "Misses"(ring: Ring, satellites: set<Node>?, vetted: set<Node>)
+  // The satellites that have connected to the sender, and those whose connection to it has broken.
+  | ConnectionChanges as "Connects"(ring: Ring, gained: set<Node>, broken: set<Node>)
+  // A report from a satellite, forwarded by its parent.
+  | RelayedReport as "Relays"(satellite: Node, session as "tenure": RemoteSession, report as "account": RemoteReport)
+  // The sender has stored the latest configuration, and which satellites have returned.
+  | StoredAck as "Noted"(ring: Ring)
+  // Transitions resume without the satellites that are still in their grace period.
+  | ResumeWithoutSatellites as "GoesOn"(ring: Ring)
+  // The grace period of these satellites has ended.
+  | GracePeriodOver as "GivesUp"(ring: Ring, satellites: set<Node>)
+  // Status (`cluster/controller`).
+  // The sender's status report, on a new ring.
+  | StateReport as "Brings"(ring: Ring, report: MemberStatus)
+  // Sent before `StateReport`: resources that an interrupted live migration may have left active (see `cluster/migration`).
+  | InDoubt(ring: Ring, resources: set<text>)
+  // The instances on the sender that can reload instead of restarting. It answers the comparison that began at `place`.
+  | CanReload(place: SequenceNumber, instances: set<Instance>)
+  // The sender's quorum has changed since its report.
+  | HasQuorum(now: bool)
+  // The result of an operation on the sender.
+  | OperationResult as "Ran"(job: Job, ending: AgentResult)
+  // The result of the sender's attempt to fence `node`. `succeeded` lists the device calls that need not be repeated.
+  | Fenced(node: Node, done: bool, succeeded: set<Call>)
+  // The result of the sender's attempt to unfence `node`.
+  | Unfenced(node: Node, done: bool)
+  // The time in seconds, from the member with the lowest id. The scheduler never reads a local clock.
+  | ClockTick as "Ticks"(now: int)
+  // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
+  | StartupTimeout as "Enough"
+
+/// Multicasts a message to all members, including this one.
+signal Announce(msg as "word": ControllerMessage)
+/// Delivers a message, in the ring's total order.
+signal Announced(msg as "word": ControllerMessage, from: Node)
+
+/// Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
+/// `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
+signal RunAgent as "Run"(job: Job, notice: RecoveryHint?)
+/// The result of `RunAgent`.
+signal AgentExited as "Ended"(job: Job, ending: AgentResult)
+/// Comes before the `AgentExited` of a stop whose agent asks for settling stops.
+signal SettlingRequested as "Settles"(job: Job)
+/// At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
+/// other parameters than the stored CIB has.
+signal Inherited(probes: map<Job, bool>)
+/// Asks which of these instances differ from the CIB only in parameters that their agents can reload.
+signal CompareParameters(place: SequenceNumber, instances: set<Instance>)
+/// The answer to `CompareParameters`.
+signal ParametersCompared(place: SequenceNumber, reloadable: set<Instance>)
+/// Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
+/// unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
+signal SubmitRequest as "Ask"(id: int, order: ClusterRequest)
+/// The answer to `SubmitRequest`. `done` means that all members have applied the request.
+signal RequestAnswered as "Answer"(id: int, done: bool)
+/// Withdraws an unanswered request.
+signal Withdraw(id: int)
+/// The time in seconds, given periodically so that failures expire.
+signal Clock(now: int)
+
+/// A clean shutdown was not possible, and the node leaves regardless.
+signal ShutdownEscalated
+/// The cluster reports this node as fenced, although it still runs.
+signal FencedAlive
+/// After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
+signal TicketStopped(ticket: text)
+
+/// To replication, at startup: the CIB to use if none is stored.
+signal FirstCib(cluster: Cluster)
+/// From replication, at startup: the stored CIB.
+signal Loaded(cluster: Cluster)
+/// From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
+/// this node's previous configuration.
+signal Synchronized(cluster: Cluster, changed: set<text>)
+/// From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
+signal Serving(quorate: bool)
+/// From replication: the configuration has changed on the current ring.
+signal Reconfigured(cluster: Cluster, changed: set<text>)
+/// From replication: apply a request that does not change the configuration.
+signal ApplyRequest as "Obey"(order: ClusterRequest, from: Node)
+/// From the leases: the granted tickets. The value is true for a ticket on standby.
+signal TicketsChanged as "TicketsAre"(tickets: map<text, bool>)
+/// From the attributes: the transient attributes that the scheduler sees, by node and name.
+signal AttributesChanged as "AttributesAre"(written: map<Node, map<text, AttributeValue>>)
+/// To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
+signal FencingNeeded(requests: map<Node, Request>)
+/// To the fence scheduler: an operator on node `origin` has asked to fence `node`.
+signal FencingOrdered(node: Node, request: Request, origin: Node)
+/// To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
+signal Departing(vacant: bool)
+/// To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
+/// was computed from, since the configuration may change again in the same step.
+signal Planned(transition: Transition, host: int, cluster: Cluster)
+/// To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
+signal Execute(job: Job, action: int)
+signal CancelRecurring(job: Job)
+/// From the executor: the result of an operation.
+signal Finished(job: Job, ending: AgentResult)
+/// To the executor: emit `ReadyToExit` once the running agents have ended.
+signal Drain
+/// To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
+/// may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
+/// `RemoteLost`, no transition is computed until `Proceed`.
+signal SatellitesExpected as "Expecting"(
+  satellites: set<Node>,
+  unclean: set<Node>,
+  acting: bool,
+  wait: duration,
+  redefined: bool
+)
+/// To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
+signal CommandSatellite as "Directed"(node: Node, directive: Directive)
+/// To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
+signal RemotesSettled(nodes: set<Node>)
+/// From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
+signal SatellitesSupported as "AllKnowSatellites"
+/// A satellite has reported its whole state.
+signal RemoteFound(node: Node, own: NodeHistory)
+/// A satellite's session has ended, so its state is no longer known.
+signal RemoteLost(node: Node)
+/// The result of an operation on a satellite.
+signal RemoteResult as "RemoteRan"(node: Node, job: Job, ending: AgentResult)
+/// A satellite wants to shut down.
+signal RemoteShutdownRequested as "RemoteRetires"(node: Node)
+/// These satellites may start resources on this ring, which must be stored in `seen` first.
+signal RemotesSeen(nodes: set<Node>)
+/// Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
+signal Proceed(without: set<Node>)
+
+fn satellitesOf(cluster: Cluster): set<Node> = { n for n, h in cluster.hosts where isSatellite(cluster.cib.nodes[h]) }
+fn ringNodesOf(cluster: Cluster): set<Node> = keys(cluster.hosts) - satellitesOf(cluster)
+
+/// The order of sequence numbers: by ring id, then by index.
+fn precedes(one: SequenceNumber, other: SequenceNumber): bool =
+  if one.ring.seq != other.ring.seq then one.ring.seq < other.ring.seq
+  else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
+  else one.index < other.index
+
+/// A boolean as the value of an attribute.
+fn booleanValue(on: bool): Value =
+  Value(text: if on then "true" else "false", truth: Some(on), score: None, ms: None, number: None, thousandths: None)
+
+/// Adds the transient attributes to the nodes of a CIB.
+fn withTransientAttributes(given: Cluster, written: map<Node, map<text, AttributeValue>>): Cluster {
+  var cluster = given
+  for n, h in given.hosts & keys(written) {
+    cluster.cib.nodes[h] := withAttributes(given.cib.nodes[h], written[n])
+  }
+  return cluster
+}
+
+/// The id of the `Barrier` by which a node that shuts down confirms that all members have recorded its clean shutdown.
+const shutdownBarrierId: int = 0

@@ -6,9 +6,10 @@
 /// anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
 /// (cluster/models/migration) check this as `once`.
 
-use cluster/outcomes: Job, Own, isObsolete, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
+use cluster/outcomes: Job, NodeHistory, isObsolete, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, valueOne,
+  withOutcomes
 use cluster/recovery: lineage
-use cluster/steps: Step, hostOf, jobOf, probed, taskOf, withSuccessors
+use cluster/steps: Step, hostOf, jobOf, probedResource, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions/actions: recurring
 use policy/cib: Cib
@@ -29,8 +30,8 @@ fn migratable(cib: Cib): set<text> {
   }
 }
 
-fn concerns(step: Step, names: set<text>): bool = match step.deed {
-  Runs(_, job) => job.name in names
+fn concerns(step: Step, names: set<text>): bool = match step.command {
+  RunOperation(_, job) => job.name in names
   _ => false
 }
 
@@ -41,7 +42,7 @@ fn isReprobe(step: Step): bool = step.action < 0
 fn hasUnfenced(steps: map<int, Step>, work: Work): bool =
   work.options.fencing
     and exists h in indices(work.hosts):
-      work.hosts[h].unclean and no _, s in steps: s.deed == Fences(host: h, action: work.options.fenceAction)
+      work.hosts[h].unclean and no _, s in steps: s.command == FenceNode(host: h, action: work.options.fenceAction)
 
 /// Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
 /// successors are dropped instead.
@@ -54,7 +55,7 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
   }
   let early = given - withSuccessors(given, activations)
   if hasUnfenced(given, work) { return early }
-  let fencing = { id for id, s in early where s.deed is Fences(_, _) and not s.deed is Fences(_, "on") }
+  let fencing = { id for id, s in early where s.command is FenceNode(_, _) and not s.command is FenceNode(_, "on") }
   let probes = {
     jobOf(work, r, "monitor", recurring(0))
     for r in indices(work.resources)
@@ -67,10 +68,15 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
     // The added probes follow the resource's stops and first probes. A first probe ends only after any agent left by the previous
     // daemon.
     let own = get(byName, probe.name) ?? {}
-    let ahead = { i: s for i, s in early & own where probed(s) != None or taskOf(s) == "stop" }
+    let ahead = { i: s for i, s in early & own where probedResource(s) != None or taskOf(s) == "stop" }
     for h in indices(work.hosts) {
       if seemsInactive(work, h, probe, ahead) and not isArriving(work, h, probe) {
-        steps[id] := Step(deed: Runs(host: h, job: probe), action: -1, after: fencing + keys(ahead), begun: false)
+        steps[id] := Step(
+          command: RunOperation(host: h, job: probe),
+          action: -1,
+          after: fencing + keys(ahead),
+          begun: false
+        )
         for a in own & activations { steps[a].after := steps[a].after + { id } }
         id := id + 1
       }
@@ -82,7 +88,7 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
 fn stepsByName(steps: map<int, Step>): map<text, set<int>> {
   var all: map<text, set<int>> = {}
   for id, s in steps {
-    if s.deed is Runs(_, job) { all[job.name] := (get(all, job.name) ?? {}) + { id } }
+    if s.command is RunOperation(_, job) { all[job.name] := (get(all, job.name) ?? {}) + { id } }
   }
   return all
 }
@@ -91,7 +97,7 @@ fn stepsByName(steps: map<int, Step>): map<text, set<int>> {
 /// neither a history nor a first probe is excluded from resource discovery.
 fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool {
   if not work.hosts[host].online or work.hosts[host].unclean { return false }
-  let outcomes = outcomesOf(ownOf(work.cib.nodes[host]), probe)
+  let outcomes = outcomesOf(nodeHistoryOf(work.cib.nodes[host]), probe)
   return outcomes != [] and not mayRun(outcomes) or exists _, s in ahead: hostOf(s) == Some(host)
 }
 
@@ -117,9 +123,9 @@ fn withSafeMigrations(cib: Cib): Cib {
   var barred = dependentsOfAll(cib, dependencies(cib))
   if exists node in cib.nodes: isSatellite(node) { barred := migratable(cib) }
   for node in cib.nodes {
-    barred := barred + { h.name for h in ownOf(node).histories where isObsolete(h, cib) }
+    barred := barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) }
   }
-  let never = Block(rule: Known(true), values: { "allow-migrate": raised with { text: "false", truth: Some(false) } })
+  let never = Block(rule: Known(true), values: { "allow-migrate": valueOne with { text: "false", truth: Some(false) } })
   return cib with {
     resources: [if r.name in barred then r with { meta: [never] + r.meta } else r for r in cib.resources]
   }
@@ -139,14 +145,14 @@ fn routeOf(work: Work, r: int): Route =
   Route(source: work.hosts[current(work, r) ?? 0].name, target: work.hosts[work.resources[r].place ?? 0].name)
 
 /// Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
-fn routed(own: Own, job: Job, route: Route, cib: Cib): Own {
+fn withMigrationRoute(own: NodeHistory, job: Job, route: Route, cib: Cib): NodeHistory {
   let old =
     exists n in cib.nodes:
-      n.name == route.source and exists h in ownOf(n).histories: h.name == job.name and isObsolete(h, cib)
+      n.name == route.source and exists h in nodeHistoryOf(n).histories: h.name == job.name and isObsolete(h, cib)
   let outcomes = [
     if o.status == -1 then o with { source: Some(route.source), target: Some(route.target) } else o
     for o in outcomesOf(own, job)
   ]
   let now = withOutcomes(own, job, outcomes)
-  return if old then outdated(now, { job.name }) else now
+  return if old then withOutdatedParameters(now, { job.name }) else now
 }

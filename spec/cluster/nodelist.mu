@@ -31,10 +31,10 @@ signal Relisted(listing: Listing, succeeded: bool)
 signal ShareNodelist(snapshot: Snapshot)
 signal NodelistShared(snapshot: Snapshot, from: Node)
 /// From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
-signal RosterIs(roster: Roster)
-signal Amend(added: map<Node, NodeEntry>, removed: set<Node>)
+signal RosterChanged as "RosterIs"(roster: Roster)
+signal AmendNodes as "Amend"(added: map<Node, NodeEntry>, removed: set<Node>)
 /// To the runtime: exchange datagrams with these nodes from now on.
-signal PeersAre(peers: set<Node>)
+signal PeersChanged as "PeersAre"(peers: set<Node>)
 /// Reports an obstacle to the operator, once each time that it arises.
 signal Deferred(node: Node, obstacle: Obstacle)
 
@@ -62,7 +62,7 @@ machine Nodelist {
     joined := members
     snapshots := {}
     roster := None
-    reach()
+    updatePeers()
   }
   on SyncDone(ring) {
     when ring == installed else "the input is from an earlier ring"
@@ -76,7 +76,7 @@ machine Nodelist {
     listing := now
     when before.dynamic or now.dynamic else "the nodelist is not dynamic"
     delisted := if now.ids == {} then {} else delisted + before.ids - now.ids
-    reach()
+    updatePeers()
     share()
   }
 
@@ -85,11 +85,11 @@ machine Nodelist {
   }
 
   /// Updates the transport's peers. A delisted member stays a peer until it leaves, because cutting it off would get it fenced.
-  routine reach() {
+  routine updatePeers() {
     let peers = listing.ids + reached & joined
     when listing.dynamic and listing.ids != {} and peers != reached else "they stay"
     reached := peers
-    emit PeersAre(peers)
+    emit PeersChanged(peers)
   }
 
   // ---------------------------------------------------------------- decisions, made alike by all members
@@ -99,7 +99,7 @@ machine Nodelist {
     snapshots[from] := snapshot
     decide()
   }
-  on RosterIs(roster: now) {
+  on RosterChanged(roster: now) {
     when roster != Some(now) else "the value is unchanged"
     roster := Some(now)
     decide()
@@ -124,7 +124,7 @@ machine Nodelist {
         + { n: if n in joined then StillOnline else Unclean for n in leaving - removed }
         + { n: Mismatch for n in disputed + stale }
     )
-    if added != {} or removed != {} { emit Amend(added, removed) }
+    if added != {} or removed != {} { emit AmendNodes(added, removed) }
   }
 
   /// The nodelists of the files with the highest version. Older files are ignored.

@@ -29,15 +29,15 @@ type Instance = { name: text, number: int? }
 
 /// The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
 /// failure.
-type Ending = { status: int, code: int, at: int, reason: text = "" }
+type AgentResult as "Ending" = { status: int, code: int, at: int, reason: text = "" }
 
 /// One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
 /// memory.
-type Own = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
-const untouched: Own = Own(transient: [], failures: [], histories: [])
+type NodeHistory as "Own" = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
+const emptyHistory: NodeHistory = NodeHistory(transient: [], failures: [], histories: [])
 
-fn ownOf(node: NodeEntry): Own =
-  Own(
+fn nodeHistoryOf(node: NodeEntry): NodeHistory =
+  NodeHistory(
     transient: node.transient,
     failures: node.failures,
     histories: match node.peer {
@@ -57,7 +57,7 @@ fn isConfigured(job: Job, cib: Cib): bool =
 
 /// Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
 /// counts as its healthy form.
-fn failed(job: Job, ending: Ending): bool {
+fn failed(job: Job, ending: AgentResult): bool {
   let code = if ending.code == 190 then 0 else if ending.code == 191 then 8 else ending.code
   let answered = isProbe(job) and (code == 0 or code == 7 or code == 8)
   return ending.status != 0 or code != job.expected and not answered
@@ -84,10 +84,10 @@ fn replaces(o: Outcome, job: Job): bool =
   not o.latest and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
 
 /// Sorts histories that were read from a file.
-fn sorted(own: Own): Own = own with { histories: [h for h in own.histories by h.name] }
+fn sorted(own: NodeHistory): NodeHistory = own with { histories: [h for h in own.histories by h.name] }
 
 /// The index after the last history whose name is at most `name`, by binary search.
-fn placeBehind(histories: list<History>, name: text): int {
+fn upperBoundOf(histories: list<History>, name: text): int {
   var low = 0
   var high = size(histories)
   while low < high limit 64 {
@@ -98,7 +98,7 @@ fn placeBehind(histories: list<History>, name: text): int {
 }
 
 /// The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
-fn placeOf(histories: list<History>, job: Job, behind: int): int {
+fn historyIndexOf(histories: list<History>, job: Job, behind: int): int {
   var at = behind - 1
   while at >= 0 and histories[at].name == job.name limit behind {
     if histories[at].number == job.number { return at }
@@ -108,10 +108,10 @@ fn placeOf(histories: list<History>, job: Job, behind: int): int {
 }
 
 /// Replaces the entries in the job's history. Among the instances of a resource, the most recently written comes last.
-fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
+fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<Outcome>): NodeHistory {
   var histories = own.histories
-  let behind = placeBehind(histories, job.name)
-  let at = placeOf(histories, job, behind)
+  let behind = upperBoundOf(histories, job.name)
+  let at = historyIndexOf(histories, job, behind)
   let mine = History(
     name: job.name,
     number: job.number,
@@ -131,14 +131,14 @@ fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
   return own with { histories: histories }
 }
 
-fn outcomesOf(own: Own, job: Job): list<Outcome> {
-  let at = placeOf(own.histories, job, placeBehind(own.histories, job.name))
+fn outcomesOf(own: NodeHistory, job: Job): list<Outcome> {
+  let at = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return if at < 0 then [] else own.histories[at].outcomes
 }
 
 /// Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
 /// until its resource is stopped counts as one failure.
-fn isNews(own: Own, job: Job, ending: Ending): bool {
+fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool {
   let outcomes = outcomesOf(own, job)
   return match first([o for o in outcomes where replaces(o, job)]) {
     Some(before) => before.status == -1 or failed(job, ending)
@@ -147,7 +147,7 @@ fn isNews(own: Own, job: Job, ending: Ending): bool {
 }
 
 /// Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
-fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
+fn withInheritedMark(own: NodeHistory, job: Job, now: Outcome): Outcome {
   let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
   if job.interval > 0
     or job.task == "stop" and now.code == 0
@@ -155,12 +155,12 @@ fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
     or not mayRun(before) {
     return now
   }
-  return restarting(now)
+  return withOutdatedMark(now)
 }
 
 /// Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
 /// recorded as a start, which leaves the same role.
-fn restarting(o: Outcome): Outcome =
+fn withOutdatedMark(o: Outcome): Outcome =
   o with {
     parameters: Restarting,
     task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
@@ -169,7 +169,7 @@ fn restarting(o: Outcome): Outcome =
 fn cancelsMonitors(job: Job): bool = job.task in { "stop", "demote", "migrate_to" }
 
 /// Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
-fn begun(own: Own, job: Job): Own =
+fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory =
   if job.task == "notify" then own
   else if job.task == "reload-agent"
     then withOutcomes(own, job, append(outcomesOf(own, job), outcome(job, -1, -1, 0, false)))
@@ -178,19 +178,19 @@ fn begun(own: Own, job: Job): Own =
     job,
     append(
       [o for o in outcomesOf(own, job) where not replaces(o, job) and (not cancelsMonitors(job) or o.status != -1)],
-      inheriting(own, job, outcome(job, -1, -1, 0, false))
+      withInheritedMark(own, job, outcome(job, -1, -1, 0, false))
     )
   )
 
 /// Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
 /// does.
-fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
+fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool): NodeHistory {
   if job.task == "notify" { return own }
-  if job.task == "reload-agent" { return reloaded(own, job, ending) }
+  if job.task == "reload-agent" { return withReloadResult(own, job, ending) }
   // A later action is queued behind this one, and may have cancelled it. That action stays pending.
   let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
   if queued != [] { return own }
-  let result = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  let result = withInheritedMark(own, job, outcome(job, ending.status, ending.code, ending.at, false))
   let now = withRoute(result, outcomesOf(own, job))
   // Being stopped under the old parameters proves nothing about the new ones. Dropping the history causes another probe.
   if isProbe(job) and now.parameters == Restarting and not mayRun([now]) {
@@ -208,11 +208,11 @@ fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   let past = [o for o in others where not o.latest]
   let failure = result with { latest: true }
   let seen = withOutcomes(own, job, if job.interval == 0 then past + [failure, now] else append(past, failure))
-  return counted(seen, job, ending, job.task == "stop" or job.task == "start" and fatal)
+  return withFailureCounted(seen, job, ending, job.task == "stop" or job.task == "start" and fatal)
 }
 
 /// Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
-fn counted(own: Own, job: Job, ending: Ending, fatal: bool): Own {
+fn withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool): NodeHistory {
   let before = sum([f.count for f in own.failures where isOf(f, job)])
   let now = Failures(
     name: job.name,
@@ -232,7 +232,7 @@ fn isOf(f: Failures, job: Job): bool =
 
 /// Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
 /// the reload succeeded and they have not changed again since it began.
-fn reloaded(own: Own, job: Job, ending: Ending): Own {
+fn withReloadResult(own: NodeHistory, job: Job, ending: AgentResult): NodeHistory {
   let all = outcomesOf(own, job)
   let current = not failed(job, ending) and exists o in all: o.task == job.task and o.parameters == Same
   return withOutcomes(
@@ -257,7 +257,7 @@ fn withRoute(
 }
 
 /// Clears a resource's fail counts and its record of the last failure.
-fn forgiven(own: Own, name: text): Own =
+fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
   own with {
     failures: [f for f in own.failures where f.name != name],
     histories: [
@@ -267,34 +267,34 @@ fn forgiven(own: Own, name: text): Own =
   }
 
 /// Marks the histories of these resources as having outdated parameters.
-fn outdated(own: Own, names: set<text>): Own =
+fn withOutdatedParameters(own: NodeHistory, names: set<text>): NodeHistory =
   own with {
     histories: [
-      if h.name in names then h with { outcomes: [restarting(o) for o in h.outcomes] } else h
+      if h.name in names then h with { outcomes: [withOutdatedMark(o) for o in h.outcomes] } else h
       for h in own.histories
     ]
   }
 
 /// Deletes a resource's history and fail counts, so that the scheduler probes it again.
-fn forgotten(own: Own, name: text): Own =
+fn withoutHistory(own: NodeHistory, name: text): NodeHistory =
   own with {
     failures: [f for f in own.failures where f.name != name],
     histories: [h for h in own.histories where h.name != name]
   }
 
 /// Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
-fn cleaned(own: Own, names: set<text>, pinned: set<text>, cib: Cib): Own =
-  erased(own, names, spared(own, names, pinned, cib))
+fn afterCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib): NodeHistory =
+  withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
 /// The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
 /// since no probe would find them, and those that are `pinned` and running.
-fn spared(own: Own, names: set<text>, pinned: set<text>, cib: Cib): set<Instance> =
+fn keptByCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib): set<Instance> =
   {
     Instance(name: h.name, number: h.number)
     for h in own.histories
     where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.outcomes))
   }
 /// Deletes the fail counts of these resources, and their histories except for the `kept` instances.
-fn erased(own: Own, names: set<text>, kept: set<Instance>): Own =
+fn withHistoriesErased(own: NodeHistory, names: set<text>, kept: set<Instance>): NodeHistory =
   own with {
     failures: [f for f in own.failures where f.name not in names],
     histories: [
@@ -322,11 +322,11 @@ fn isObsolete(h: History, cib: Cib): bool {
 }
 
 /// Removes the entries of a cancelled recurring operation.
-fn unwatched(own: Own, job: Job): Own =
+fn withoutMonitor(own: NodeHistory, job: Job): NodeHistory =
   withOutcomes(own, job, [o for o in outcomesOf(own, job) where o.interval != job.interval or o.task != job.task])
 
 /// Sets a transient attribute, or removes it with `None`.
-fn marked(own: Own, name: text, value: Value?): Own {
+fn withTransientValue(own: NodeHistory, name: text, value: Value?): NodeHistory {
   let others = [b for b in own.transient where name not in keys(b.values)]
   return own with {
     transient: match value {
@@ -337,8 +337,8 @@ fn marked(own: Own, name: text, value: Value?): Own {
 }
 
 /// Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
-fn unfenced(own: Own): Own = marked(own, "#node-unfenced", Some(raised))
-const raised: Value = Value(
+fn withUnfencedMark(own: NodeHistory): NodeHistory = withTransientValue(own, "#node-unfenced", Some(valueOne))
+const valueOne: Value = Value(
   text: "1",
   truth: Some(true),
   score: Some(1),

@@ -4,7 +4,7 @@
 /// not seen. Only the opposite evidence is stored: the last ring on which each node was seen, which invalidates any older belief that
 /// it is clean.
 
-use cluster/outcomes: Own, mayRun, ownOf
+use cluster/outcomes: NodeHistory, mayRun, nodeHistoryOf
 use policy/cib: History, NodeEntry, Peer
 
 /// A member's knowledge of an absent node, as of the ring with sequence number `seq`. `active` holds the resources that may be active
@@ -12,7 +12,7 @@ use policy/cib: History, NodeEntry, Peer
 type Absence = { seq: int, clean: bool, active: list<History> }
 
 /// The histories of the resources that may be active.
-fn activeIn(own: Own): list<History> = [h for h in own.histories where mayRun(h.outcomes)]
+fn activeIn(own: NodeHistory): list<History> = [h for h in own.histories where mayRun(h.outcomes)]
 
 fn isClean(node: NodeEntry): bool = match node.peer {
   Some(p) => p.expected == Some("down")
@@ -25,11 +25,11 @@ fn isOnline(node: NodeEntry): bool = match node.peer {
 }
 
 fn absenceOf(node: NodeEntry, seq: int): Absence =
-  Absence(seq: seq, clean: isClean(node), active: activeIn(ownOf(node)))
+  Absence(seq: seq, clean: isClean(node), active: activeIn(nodeHistoryOf(node)))
 
 /// The state of an absent node, from the latest of the members' `absences`. It is clean only if that entry is no older than the last
 /// ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
-fn accounted(
+fn fromAbsences(
   node: NodeEntry,
   absences: list<Absence>,
   seen: int
@@ -37,10 +37,10 @@ fn accounted(
   [a for a in absences by a.seq, a.clean, if a.clean then -size(a.active) else size(a.active)]
 ) {
   None => node with { transient: [], failures: [], peer: None }
-  Some(a) => offline(node, a.clean and a.seq >= seen, a.active)
+  Some(a) => asOffline(node, a.clean and a.seq >= seen, a.active)
 }
 
-fn offline(node: NodeEntry, clean: bool, active: list<History>): NodeEntry =
+fn asOffline(node: NodeEntry, clean: bool, active: list<History>): NodeEntry =
   node with {
     transient: [],
     failures: [],
@@ -50,7 +50,7 @@ fn offline(node: NodeEntry, clean: bool, active: list<History>): NodeEntry =
   }
 
 /// Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
-fn absent(node: NodeEntry): NodeEntry =
+fn asLost(node: NodeEntry): NodeEntry =
   node with {
     peer: match node.peer {
       Some(p) => Some(p with { member: 0, online: 0, join: "down" })
@@ -59,12 +59,12 @@ fn absent(node: NodeEntry): NodeEntry =
   }
 
 /// Marks a node as fenced.
-fn down(node: NodeEntry): NodeEntry = offline(node, true, [])
+fn asFenced(node: NodeEntry): NodeEntry = asOffline(node, true, [])
 /// Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
-fn departed(node: NodeEntry): NodeEntry = offline(node, true, activeIn(ownOf(node)))
+fn asShutDown(node: NodeEntry): NodeEntry = asOffline(node, true, activeIn(nodeHistoryOf(node)))
 
 /// Marks a node as online, with the history that it reported.
-fn present(node: NodeEntry, own: Own): NodeEntry =
+fn asOnline(node: NodeEntry, own: NodeHistory): NodeEntry =
   node with {
     transient: own.transient,
     failures: own.failures,
@@ -72,7 +72,7 @@ fn present(node: NodeEntry, own: Own): NodeEntry =
   }
 
 /// Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
-fn updated(node: NodeEntry, own: Own): NodeEntry = match node.peer {
+fn withNodeHistory(node: NodeEntry, own: NodeHistory): NodeEntry = match node.peer {
   Some(p) where p.online > 0 =>
     node with { transient: own.transient, failures: own.failures, peer: Some(p with { histories: own.histories }) }
   _ => node

@@ -2,7 +2,7 @@
 /// (cluster/models/single-faults) checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
 
 use cluster/outcomes: isProbe
-use cluster/steps: Deed, Step
+use cluster/steps: StepCommand, Step
 
 /// The index.
 ///
@@ -12,7 +12,7 @@ use cluster/steps: Deed, Step
 /// - `fences`, `releases`: the fencing steps and the shutdown steps.
 type StepIndex = {
   followers: map<int, set<int>>,
-  flying: map<Deed, set<int>>,
+  flying: map<StepCommand, set<int>>,
   load: map<int, int>,
   fences: set<int>,
   releases: set<int>
@@ -30,22 +30,22 @@ fn indexOf(steps: map<int, Step>): StepIndex {
     followers: { id: toSet(all) for id, all in followers },
     flying: {},
     load: {},
-    fences: { id for id, s in steps where s.deed is Fences(_, _) },
-    releases: { id for id, s in steps where s.deed is Releases(_) }
+    fences: { id for id, s in steps where s.command is FenceNode(_, _) },
+    releases: { id for id, s in steps where s.command is ShutDownNode(_) }
   )
   for id, s in steps {
-    if s.begun { withBegun(index, id, s.deed) }
+    if s.begun { withBegun(index, id, s.command) }
   }
   return index
 }
 
 /// The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
-fn windowOf(command: Deed): int? = match command {
-  Runs(h, job) where isProbe(job) or job.task == "start" => Some(h)
+fn windowOf(command: StepCommand): int? = match command {
+  RunOperation(h, job) where isProbe(job) or job.task == "start" => Some(h)
   _ => None
 }
 
-fn loaded(load: map<int, int>, command: Deed, more: int): map<int, int> {
+fn withLoadChanged(load: map<int, int>, command: StepCommand, more: int): map<int, int> {
   if windowOf(command) == None { return load }
   let host = windowOf(command) ?? 0
   let now = (get(load, host) ?? 0) + more
@@ -53,19 +53,21 @@ fn loaded(load: map<int, int>, command: Deed, more: int): map<int, int> {
 }
 
 /// The index after a step has begun.
-fn withBegun(inout index: StepIndex, id: int, command: Deed) {
-  if command is Runs(_, _) { index.flying[command] := (get(index.flying, command) ?? {}) + { id } }
-  index.load := loaded(index.load, command, 1)
+fn withBegun(inout index: StepIndex, id: int, command: StepCommand) {
+  if command is RunOperation(_, _) {
+    index.flying[command] := (get(index.flying, command) ?? {}) + { id }
+  }
+  index.load := withLoadChanged(index.load, command, 1)
 }
 
 /// The index after a step has finished.
 fn withoutStep(index: StepIndex, id: int, step: Step): StepIndex {
-  let command = step.deed
+  let command = step.command
   let others = (get(index.flying, command) ?? {}) - { id }
   return StepIndex(
     followers: index.followers - { id },
     flying: if others == {} then index.flying - { command } else index.flying + { command: others },
-    load: if step.begun then loaded(index.load, command, -1) else index.load,
+    load: if step.begun then withLoadChanged(index.load, command, -1) else index.load,
     fences: index.fences - { id },
     releases: index.releases - { id }
   )

@@ -17,8 +17,8 @@
 
 use totem/types: Ring
 use cluster/revisions: Revision
-use cluster/fencer: Shoot, FencingOver, AwaitReset, ResetOver, selfReset
-use cluster/controller: Departing, Serving
+use cluster/fencer: CallFenceAgent, FencingOver, AwaitReset, ResetOver, selfReset
+use cluster/messages: Departing, Serving
 
 // ---------------------------------------------------------------- 1. Active and promoted no more often than configured
 
@@ -112,7 +112,7 @@ monitor FencedIsOff {
     targets: map<Node, set<Node>> = {}
     survivors: map<Node, set<Node>> = {}
   }
-  on Shoot(node: target) at node {
+  on CallFenceAgent(node: target) at node {
     when target not in get(targets, node) ?? {} else "a further call of the same fencing"
     targets[node] := (get(targets, node) ?? {}) + { target }
     survivors[node] := (get(survivors, node) ?? {}) + { target } - off

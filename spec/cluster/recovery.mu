@@ -15,7 +15,7 @@ use policy/values: merged, nobody, truth
 type Intent = Local | Elsewhere | Nowhere
 
 /// The hint for one stop. `left` is the number of recoveries left on this node, or `None` if no counted failure caused the stop.
-type Notice = { planned: Intent, left: int? }
+type RecoveryHint as "Notice" = { planned: Intent, left: int? }
 
 /// A resource operation in the graph.
 type Planned = { resource: int, host: int, job: Job }
@@ -31,13 +31,13 @@ fn plannedIn(transition: Transition, task: Task, called: text): list<Planned> {
 fn isReal(action: Action): bool = not action.pseudo and action.resource != None and action.host != None
 
 /// The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
-fn noticesOn(transition: Transition, host: int): map<Job, Notice> {
+fn recoveryHintsOn(transition: Transition, host: int): map<Job, RecoveryHint> {
   let work = transition.work
   let stops = [s for s in plannedIn(transition, Stop, "stop") where s.host == host]
   if stops == [] { return {} }
   let starts = plannedIn(transition, Start, "start")
   let causes = causesOf(work, stops)
-  var notices: map<Job, Notice> = {}
+  var notices: map<Job, RecoveryHint> = {}
   for stop in stops {
     let planned = intentOf(starts, stop.job, host)
     let tries = [
@@ -46,7 +46,7 @@ fn noticesOn(transition: Transition, host: int): map<Job, Notice> {
       where c.resource == stop.resource or work.resources[stop.resource].entry in c.dependents
     ]
     let left = if tries == [] then None else if planned == Local then Some(min(tries)) else Some(0)
-    notices[stop.job] := Notice(planned: planned, left: left)
+    notices[stop.job] := RecoveryHint(planned: planned, left: left)
   }
   return notices
 }
@@ -125,12 +125,12 @@ fn lineage(cib: Cib, entry: int): set<int> = match cib.resources[entry].parent {
 
 /// The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
 /// restart on this node has been abandoned. `promised` holds the stops that announced one.
-fn givenUp(transition: Transition, host: int, promised: set<Job>): map<Job, Notice> {
+fn settlingStopsDue(transition: Transition, host: int, promised: set<Job>): map<Job, RecoveryHint> {
   if promised == {} { return {} }
   let starts = plannedIn(transition, Start, "start")
   let probes = [p for p in plannedIn(transition, Monitor, "monitor") where p.host == host and isProbe(p.job)]
   return {
-    job: Notice(planned: intentOf(starts, job, host), left: Some(0))
+    job: RecoveryHint(planned: intentOf(starts, job, host), left: Some(0))
     for job in promised
     where intentOf(starts, job, host) != Local
       and mayStop(transition.work, job, host)

@@ -2,8 +2,8 @@
 /// the resource knows the agent and the old parameters, so the controller waits for that node's comparison before it runs the
 /// scheduler.
 
-use cluster/outcomes: Instance, ownOf, runs
-use cluster/peers: updated
+use cluster/outcomes: Instance, nodeHistoryOf, runs
+use cluster/peers: withNodeHistory
 use policy/cib: History, NodeEntry
 
 fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
@@ -14,13 +14,14 @@ fn isOutdated(h: History): bool =
     and (exists o in h.outcomes: o.parameters == Restarting and o.interval == 0 and not o.latest)
     and runs(h.outcomes)
 
-fn outdatedOn(node: NodeEntry): set<Instance> = { instanceOf(h) for h in ownOf(node).histories where isOutdated(h) }
+fn outdatedOn(node: NodeEntry): set<Instance> =
+  { instanceOf(h) for h in nodeHistoryOf(node).histories where isOutdated(h) }
 
 /// Marks these instances so that the scheduler reloads them instead of restarting them.
 fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
   if reloadable == {} { return node }
-  let own = ownOf(node)
-  return updated(
+  let own = nodeHistoryOf(node)
+  return withNodeHistory(
     node,
     own with { histories: [if instanceOf(h) in reloadable then reloading(h) else h for h in own.histories] }
   )

@@ -8,22 +8,23 @@
 /// started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
 
 use satellite/satellite: Attached, Detached
-use cluster/controller: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, flag
-use cluster/executor: Noticed
-use cluster/outcomes: Job, Own, untouched, begun, ended, erased, forgiven, forgotten, isNews, marked, outdated,
-  unfenced, unwatched
+use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, booleanValue
+use cluster/executor: HintSupplied
+use cluster/outcomes: Job, NodeHistory, emptyHistory, withPendingOperation, withAgentResult, withHistoriesErased,
+  withFailuresCleared, withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark,
+  withoutMonitor
 use cluster/peers: activeIn
-use cluster/remote-messages: Tenure, Account, Enquire, Direct, Render
+use cluster/remote-messages: RemoteSession, RemoteReport, RequestState, RemoteCommand, SendReport
 use cluster/revisions: Revision
 
 /// From the runtime: shut down, once the cluster has moved the resources away.
-signal Resign
+signal ShutDownSatellite as "Resign"
 /// To the runtime, at startup. It answers with `Inherited`.
 signal RemoteStarted
 /// To the runtime, before `Execute`: the agent's parameters for an operation.
-signal Supplied(job: Job, call: text)
+signal ParametersSupplied as "Supplied"(job: Job, call: text)
 
-fn isLater(one: Tenure, other: Tenure?): bool = match other {
+fn isLater(one: RemoteSession, other: RemoteSession?): bool = match other {
   Some(o) => if one.ring == o.ring then one.serial > o.serial else one.ring.seq > o.ring.seq
   None => true
 }
@@ -45,17 +46,17 @@ machine RemoteExecutor {
   }
   state {
     /// The current parent.
-    master: Node? = None
+    currentParent as "master": Node? = None
     /// The latest session with that parent.
-    session as "tenure": Tenure? = None
+    session as "tenure": RemoteSession? = None
     /// That session is still valid.
-    holds: bool = false
+    sessionValid as "holds": bool = false
     /// This satellite's resource history.
-    own: Own = untouched
+    own: NodeHistory = emptyHistory
     /// `start-failure-is-fatal`, as of the last `BeginJob`.
     fatal: bool = true
     /// The satellite has asked to shut down.
-    resigning: bool = false
+    shuttingDown as "resigning": bool = false
   }
   timer parting = config.parting
   timer escalation = config.escalation
@@ -65,91 +66,92 @@ machine RemoteExecutor {
   /// their current parameters.
   on Inherited(probes) {
     for job in keys(probes) {
-      own := outdated(begun(own, job), { job.name } & redefined)
+      own := withOutdatedParameters(withPendingOperation(own, job), { job.name } & redefined)
       emit Execute(job, action: -1)
     }
   }
 
   on Attached(parent) {
-    master := Some(parent)
+    currentParent := Some(parent)
     // The satellite protocol already excludes earlier parents. The old session must be forgotten, because ring ids restart if a ring
     // loses its state.
     session := None
-    holds := false
+    sessionValid := false
   }
   on Detached {
-    master := None
-    holds := false
+    currentParent := None
+    sessionValid := false
   }
 
-  on Enquire(session: next, defined) from peer in Working {
-    when master == Some(peer) else "the peer is not the current parent"
+  on RequestState(session: next, defined) from peer in Working {
+    when currentParent == Some(peer) else "the peer is not the current parent"
     when isLater(next, session) else "the request is from an earlier session"
     session := Some(next)
-    holds := true
+    sessionValid := true
     let changed = { name for name, at in defined where get(definitions, name) != Some(at) }
-    own := outdated(own, changed)
+    own := withOutdatedParameters(own, changed)
     definitions := defined
     redefined := (redefined + changed) & keys(defined)
-    render(WholeState(own))
+    sendReport(WholeState(own))
   }
 
   /// Sends a report to the parent, if there is a valid session.
-  routine render(report: Account) {
-    when session is Some(t) and holds else "the next session begins with a full report"
-    send Render(session: t, report: report) to master ?? self
+  routine sendReport(report: RemoteReport) {
+    when session is Some(t) and sessionValid else "the next session begins with a full report"
+    send SendReport(session: t, report: report) to currentParent ?? self
   }
 
-  on Direct(session: theirs, directive, notice, call) from peer in Working {
-    when holds and master == Some(peer) and session == Some(theirs) else "the command is not from the current session"
+  on RemoteCommand(session: theirs, directive, notice, call) from peer in Working {
+    when sessionValid and currentParent == Some(peer) and session == Some(theirs)
+      else "the command is not from the current session"
     match directive {
       BeginJob(job, action, now) => {
         fatal := now
-        own := begun(own, job)
+        own := withPendingOperation(own, job)
         if job.task == "start" { redefined := redefined - { job.name } }
-        emit Supplied(job, call: call)
+        emit ParametersSupplied(job, call: call)
         match notice {
-          Some(given) => emit Noticed(job, notice: given)
+          Some(given) => emit HintSupplied(job, notice: given)
           None => ignore "the operation is not a stop"
         }
         emit Execute(job, action: action)
       }
       CancelJob(job) => {
-        own := unwatched(own, job)
+        own := withoutMonitor(own, job)
         emit CancelRecurring(job)
       }
-      ForgiveFailures(name) => own := forgiven(own, name)
-      ForgetHistory(name) => own := forgotten(own, name)
-      EraseHistories(names, kept) => own := erased(own, names, kept)
-      MarkUnfenced => own := unfenced(own)
+      ResetFailCounts(name) => own := withFailuresCleared(own, name)
+      DropHistory(name) => own := withoutHistory(own, name)
+      EraseHistories(names, kept) => own := withHistoriesErased(own, names, kept)
+      MarkUnfenced => own := withUnfencedMark(own)
       Dismiss => {
-        if not resigning { emit FencedAlive }
+        if not shuttingDown { emit FencedAlive }
         leave()
       }
     }
   }
-  ignore Enquire, Direct in Dismissed because "the daemon only waits for its agents to end"
+  ignore RequestState, RemoteCommand in Dismissed because "the daemon only waits for its agents to end"
 
   on Finished(job, ending) {
-    when job.interval == 0 or isNews(own, job, ending) else "the result of the recurring operation is unchanged"
-    own := ended(own, job, ending, fatal)
-    render(JobResult(job, ending: ending))
+    when job.interval == 0 or mustRecord(own, job, ending) else "the result of the recurring operation is unchanged"
+    own := withAgentResult(own, job, ending, fatal)
+    sendReport(JobResult(job, ending: ending))
   }
 
   // ---------------------------------------------------------------- shutdown
 
-  on Resign in Working {
-    resigning := true
-    own := marked(own, "shutdown", Some(flag(true)))
-    render(ShutdownWanted)
+  on ShutDownSatellite in Working {
+    shuttingDown := true
+    own := withTransientValue(own, "shutdown", Some(booleanValue(true)))
+    sendReport(ShutdownWanted)
     arm parting
     arm escalation
   }
   on parting in Working {
-    if holds or activeIn(own) != [] { arm parting } else { escalate() }
+    if sessionValid or activeIn(own) != [] { arm parting } else { escalate() }
   }
   on escalation in Working { escalate() }
-  ignore Resign, parting, escalation in Dismissed because "the daemon is already exiting"
+  ignore ShutDownSatellite, parting, escalation in Dismissed because "the daemon is already exiting"
 
   /// Exits without a clean shutdown.
   routine escalate() {
@@ -158,7 +160,7 @@ machine RemoteExecutor {
   }
   routine leave() {
     become Dismissed
-    holds := false
+    sessionValid := false
     cancel parting
     cancel escalation
     emit Drain

@@ -4,17 +4,17 @@
 /// begun actions since then. The transition therefore acts only on resources that cannot run on them, and that no constraint links to a
 /// resource that can.
 
-use cluster/peers: present
-use cluster/outcomes: ownOf
-use cluster/steps: Step, probed, taskOf, withSuccessors
+use cluster/peers: asOnline
+use cluster/outcomes: nodeHistoryOf
+use cluster/steps: Step, probedResource, taskOf, withSuccessors
 use policy/cib: Cib, Constraint
 use policy/scores: infinity
 use policy/state: Work, topOf, unknown
 
 /// The CIB with these hosts online, in their last known state.
-fn asLastHeard(given: Cib, hosts: set<int>): Cib {
+fn asLastReported(given: Cib, hosts: set<int>): Cib {
   var cib = given
-  for h in hosts { cib.nodes[h] := present(given.nodes[h], ownOf(given.nodes[h])) }
+  for h in hosts { cib.nodes[h] := asOnline(given.nodes[h], nodeHistoryOf(given.nodes[h])) }
   return cib
 }
 
@@ -22,33 +22,33 @@ fn asLastHeard(given: Cib, hosts: set<int>): Cib {
 /// the notification of the fencing could then be lost.
 fn independentOf(given: map<int, Step>, work: Work, hosts: set<int>): map<int, Step> {
   let free = unrelatedTo(work, hosts)
-  let needless = { id for id, s in given where isOn(s, hosts) and probed(s) ?? "" in free }
+  let needless = { id for id, s in given where isOn(s, hosts) and probedResource(s) ?? "" in free }
   let steps = given - needless
   let waiting = withSuccessors(steps, { id for id, s in steps where dependsOn(s, hosts, free) })
   if no id in waiting: taskOf(steps[id]) == "notify" { return steps - waiting }
-  return steps - withSuccessors(steps, waiting + { id for id, s in steps where s.deed is Fences(_, _) })
+  return steps - withSuccessors(steps, waiting + { id for id, s in steps where s.command is FenceNode(_, _) })
 }
 
 /// Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does.
-fn isOn(step: Step, hosts: set<int>): bool = match step.deed {
-  Runs(h, _) => h in hosts
-  Ends(h, _) => h in hosts
-  Forgives(h, _) => h in hosts
-  Forgets(h, _) => h in hosts
-  Fences(h, action) => h in hosts and action == "on"
-  Releases(h) => h in hosts
-  Passes => false
+fn isOn(step: Step, hosts: set<int>): bool = match step.command {
+  RunOperation(h, _) => h in hosts
+  CancelOperation(h, _) => h in hosts
+  ClearFailCount(h, _) => h in hosts
+  DeleteHistory(h, _) => h in hosts
+  FenceNode(h, action) => h in hosts and action == "on"
+  ShutDownNode(h) => h in hosts
+  PseudoAction => false
 }
 
 /// Whether a step must wait for these hosts. `free` names the unrelated resources. Probes on other hosts never wait: they change
 /// nothing, and a node must not shut down before its probes have run.
 fn dependsOn(step: Step, hosts: set<int>, free: set<text>): bool =
   isOn(step, hosts)
-    or match step.deed {
-      Runs(_, job) => probed(step) == None and job.name not in free
-      Ends(_, job) => job.name not in free
-      Forgives(_, name) => name not in free
-      Forgets(_, name) => name not in free
+    or match step.command {
+      RunOperation(_, job) => probedResource(step) == None and job.name not in free
+      CancelOperation(_, job) => job.name not in free
+      ClearFailCount(_, name) => name not in free
+      DeleteHistory(_, name) => name not in free
       _ => false
     }
 

@@ -1,13 +1,13 @@
 /// The messages between a parent (`cluster/remote-nodes`) and a satellite that runs resources (`cluster/remote-executor`).
 
 use totem/types: Ring
-use cluster/outcomes: Job, Ending, Instance, Own
-use cluster/recovery: Notice
+use cluster/outcomes: Job, AgentResult, Instance, NodeHistory
+use cluster/recovery: RecoveryHint
 use cluster/revisions: Revision
 
 /// Identifies a session with a satellite, over one connection and on one ring. Serial numbers are assigned in the ring's total order,
 /// so a later session has a higher one.
-type Tenure = { ring: Ring, serial: int }
+type RemoteSession as "Tenure" = { ring: Ring, serial: int }
 
 /// A command from the controller to a satellite.
 type Directive =
@@ -16,9 +16,9 @@ type Directive =
   // Cancels a recurring operation.
   | CancelJob(job: Job)
   // Clears a resource's fail counts.
-  | ForgiveFailures(name: text)
+  | ResetFailCounts as "ForgiveFailures"(name: text)
   // Deletes a resource's history.
-  | ForgetHistory(name: text)
+  | DropHistory as "ForgetHistory"(name: text)
   // Deletes histories for a cleanup, except those of the `kept` instances.
   | EraseHistories(names: set<text>, kept: set<Instance>)
   // Records that the satellite has been unfenced.
@@ -27,13 +27,21 @@ type Directive =
   | Dismiss
 
 /// A report from a satellite. The first of each session is `WholeState`; results and a shutdown request may follow.
-type Account = WholeState(own: Own) | JobResult(job: Job, ending: Ending) | ShutdownWanted
+type RemoteReport as "Account" =
+  | WholeState(own: NodeHistory)
+  | JobResult(job: Job, ending: AgentResult)
+  | ShutdownWanted
 
 /// To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
 /// changed.
-message Enquire(session as "tenure": Tenure, defined: map<text, Revision>)
+message RequestState as "Enquire"(session as "tenure": RemoteSession, defined: map<text, Revision>)
 /// To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
 /// text.
-message Direct(session as "tenure": Tenure, directive: Directive, notice: Notice?, call: text)
+message RemoteCommand as "Direct"(
+  session as "tenure": RemoteSession,
+  directive: Directive,
+  notice: RecoveryHint?,
+  call: text
+)
 /// To the parent: a report.
-message Render(session as "tenure": Tenure, report as "account": Account)
+message SendReport as "Render"(session as "tenure": RemoteSession, report as "account": RemoteReport)

@@ -26,23 +26,30 @@
 
 use totem/types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
-use cluster/controller: Announce, Announced, Planned, Synchronized, AllKnowSatellites, Expecting, Directed, RemoteFound,
-  RemoteLost, RemoteRan, RemoteRetires, RemotesSeen, RemotesSettled, Proceed, satellitesOf
+use cluster/messages: Announce, Announced, Planned, Synchronized, SatellitesSupported, SatellitesExpected,
+  CommandSatellite, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested, RemotesSeen, RemotesSettled,
+  Proceed, satellitesOf
 use cluster/fencer: SwitchedOffLate
 use cluster/outcomes: Job
-use cluster/recovery: Notice, noticesOn
-use cluster/remote-messages: Tenure, Directive, Account, Enquire, Direct, Render
+use cluster/recovery: RecoveryHint, recoveryHintsOn
+use cluster/remote-messages: RemoteSession, Directive, RemoteReport, RequestState, RemoteCommand, SendReport
 use cluster/replication: CibLoaded, SaveCib
 use cluster/revisions: Revision
 
 /// Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
-signal Prepare(satellite: Node, session as "tenure": Tenure, directive: Directive, notice: Notice?)
-signal Prepared(satellite: Node, session as "tenure": Tenure, directive: Directive, notice: Notice?, call: text)
+signal Prepare(satellite: Node, session as "tenure": RemoteSession, directive: Directive, notice: RecoveryHint?)
+signal Prepared(
+  satellite: Node,
+  session as "tenure": RemoteSession,
+  directive: Directive,
+  notice: RecoveryHint?,
+  call: text
+)
 /// For the log: the grace period of these satellites has ended.
 signal GraceExpired(satellites: set<Node>)
 
 /// A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
-type Liaison = { parent: Node, serial: int, reported: bool }
+type RemoteSessionState as "Liaison" = { parent: Node, serial: int, reported: bool }
 
 machine RemoteNodes {
   /// `Tracking` begins with the controller's first `SatellitesExpected` on a ring.
@@ -79,7 +86,7 @@ machine RemoteNodes {
     /// The number of `ConnectionChanges` delivered on this ring, which numbers the sessions.
     serial: int = 0
     /// The current session of each satellite that has one.
-    liaisons: map<Node, Liaison> = {}
+    remoteSessions as "liaisons": map<Node, RemoteSessionState> = {}
     /// Satellites that may have active resources and have not reported.
     awaited: set<Node> = {}
     /// Those of `awaited` for which the timer `gracePeriod` is running.
@@ -87,12 +94,12 @@ machine RemoteNodes {
     /// Those of `awaited` without which transitions continue.
     excused: set<Node> = {}
     /// The timer `resumeDelay` has been started to excuse the others.
-    lulling: bool = false
+    resumePending as "lulling": bool = false
     /// Satellites that have reported and wait for the next round of `StoredAck`. No action is sent to a satellite until every member has
     /// stored its return, and has invalidated any attempt of its own to fence it.
-    unnoted: set<Node> = {}
+    unstored as "unnoted": set<Node> = {}
     /// The satellites that the current round covers.
-    noting: set<Node> = {}
+    storing as "noting": set<Node> = {}
     /// The members whose `StoredAck` is outstanding in the current round.
     silent: set<Node> = {}
     /// The configuration has changed since the last round began, so another round is needed.
@@ -104,16 +111,16 @@ machine RemoteNodes {
     /// A `ConnectionChanges` of this node is in flight. Further changes wait, and are sent in one batch.
     announcing: bool = false
     /// The current transition's recovery hints for the stops on each connected satellite.
-    notices: map<Node, map<Job, Notice>> = {}
+    notices: map<Node, map<Job, RecoveryHint>> = {}
     /// Satellites that reconnected while this node was fencing them, and that the device then switched off.
     switchedOff: set<Node> = {}
   }
   /// The grace period.
-  timer patience = 20s
+  timer gracePeriod as "patience" = 20s
   /// The delay before transitions resume without the missing satellites. Most return sooner, and each later return costs a transition.
-  timer lull = 2s
+  timer resumeDelay as "lull" = 2s
   /// How long `switchedOff` is remembered. It exceeds the time that a parent needs to detect a silent satellite.
-  timer suspicion = 30s
+  timer switchOffExpiry as "suspicion" = 30s
 
   on CibLoaded(stored) {
     when stored is Some(s) else "no configuration is stored yet"
@@ -140,25 +147,25 @@ machine RemoteNodes {
     capable := {}
     agreed := None
     vouched := {}
-    cancel patience
-    cancel lull
-    cancel suspicion
+    cancel gracePeriod
+    cancel resumeDelay
+    cancel switchOffExpiry
   }
 
   on Synchronized(cluster) {
     when satellitesOf(cluster) != {} and peers != {} else "the CIB has no satellites, or the ring has ended"
-    emit Announce(msg: Misses(ring: current, satellites: overdue, vetted: vetted))
+    emit Announce(msg: OverdueSatellites(ring: current, satellites: overdue, vetted: vetted))
   }
   on Announced(msg, from) in Dormant {
-    when msg is Misses(ring, satellites, theirs) and ring == current and from in peers
+    when msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers
       else "the message is for another machine, or from an earlier ring"
     vouched := vouched + theirs
     if satellites != None { agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {})) }
     capable := capable + { from }
-    if capable == peers { emit AllKnowSatellites }
+    if capable == peers { emit SatellitesSupported }
   }
 
-  on Expecting(satellites, unclean, acting, wait, redefined) {
+  on SatellitesExpected(satellites, unclean, acting, wait, redefined) {
     if phase == Dormant {
       become Tracking
       overdue := agreed
@@ -174,7 +181,9 @@ machine RemoteNodes {
     grace := wait
     if acts or overdue != None { overdue := Some((overdue ?? {}) & unclean) }
     // A satellite learns of changed parameters only from `RequestState`, so such a change ends all sessions.
-    for s in if redefined then keys(liaisons) else keys(liaisons) - listed { endTenure(s) }
+    for s in if redefined then keys(remoteSessions) else keys(remoteSessions) - listed {
+      endSession(s)
+    }
     awaited := awaited & listed + (added & unclean - (overdue ?? {}))
     gained := (gained + added & linked) & listed
     review()
@@ -198,41 +207,48 @@ machine RemoteNodes {
   /// Multicasts the changes in this node's connections.
   routine announce() {
     when not announcing and gained + broken != {} else "nothing has changed, or an announcement is in flight"
-    emit Announce(msg: Connects(ring: current, gained: gained, broken: broken))
+    emit Announce(msg: ConnectionChanges(ring: current, gained: gained, broken: broken))
     announcing := true
     gained := {}
     broken := {}
   }
 
-  on Render(session, report) from satellite in Tracking {
-    when isHeld(satellite, session, self) else "the report is from an earlier session"
-    emit Announce(msg: Relays(satellite, session: session, report: report))
+  on SendReport(session, report) from satellite in Tracking {
+    when isCurrentSession(satellite, session, self) else "the report is from an earlier session"
+    emit Announce(msg: RelayedReport(satellite, session: session, report: report))
   }
-  ignore Render in Dormant because "the next session begins with a full report"
+  ignore SendReport in Dormant because "the next session begins with a full report"
 
   /// Whether this is the satellite's current session, with this parent.
-  fn isHeld(satellite: Node, session: Tenure, parent: Node): bool = match get(liaisons, satellite) {
-    Some(l) => l.parent == parent and session == Tenure(ring: current, serial: l.serial)
+  fn isCurrentSession(
+    satellite: Node,
+    session: RemoteSession,
+    parent: Node
+  ): bool = match get(remoteSessions, satellite) {
+    Some(l) => l.parent == parent and session == RemoteSession(ring: current, serial: l.serial)
     None => false
   }
-  fn isParentOf(satellite: Node): bool = satellite in keys(liaisons) and liaisons[satellite].parent == self
+  fn isParentOf(satellite: Node): bool = satellite in keys(remoteSessions) and remoteSessions[satellite].parent == self
 
   // ---------------------------------------------------------------- events, applied by all members in the same order
 
   on Announced(msg, from) in Tracking {
     match msg {
-      Connects(ring, opened, closed) where ring == current => connect(from, opened & listed, closed)
-      Relays(satellite, session, report) where isHeld(satellite, session, from) => hear(satellite, report)
-      Noted(ring) where ring == current => {
+      ConnectionChanges(ring, opened, closed) where ring == current => connect(from, opened & listed, closed)
+      RelayedReport(satellite, session, report) where isCurrentSession(satellite, session, from) => deliverReport(
+        satellite,
+        report
+      )
+      StoredAck(ring) where ring == current => {
         silent := silent - { from }
         capable := capable + { from }
-        if silent == {} { noting := {} }
+        if silent == {} { storing := {} }
       }
-      GoesOn(ring) where ring == current and lulling => {
-        lulling := false
+      ResumeWithoutSatellites(ring) where ring == current and resumePending => {
+        resumePending := false
         excused := awaited
       }
-      GivesUp(ring, satellites) where ring == current and acts and satellites meets timed => {
+      GracePeriodOver(ring, satellites) where ring == current and acts and satellites meets timed => {
         emit GraceExpired(satellites: satellites & timed)
         overdue := Some((overdue ?? {}) + satellites & timed)
         awaited := awaited - satellites & timed
@@ -245,53 +261,53 @@ machine RemoteNodes {
   /// Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
   /// (`opened`).
   routine connect(parent: Node, opened: set<Node>, closed: set<Node>) {
-    for s in closed & keys(liaisons) {
-      if liaisons[s].parent == parent { endTenure(s) }
+    for s in closed & keys(remoteSessions) {
+      if remoteSessions[s].parent == parent { endSession(s) }
     }
     serial := serial + 1
     for s in opened {
-      if s in keys(liaisons) { forgetState(s) }
-      liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)
+      if s in keys(remoteSessions) { forgetState(s) }
+      remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)
     }
     when parent == self else "another node is the parent"
     announcing := false
     gained := gained - opened & closed
-    send Enquire(session: Tenure(ring: current, serial: serial), defined: defined) to opened & linked
+    send RequestState(session: RemoteSession(ring: current, serial: serial), defined: defined) to opened & linked
   }
 
   /// Marks the state of a satellite that had reported as unknown again.
   routine forgetState(satellite: Node) {
-    when liaisons[satellite].reported else "the satellite had not reported"
+    when remoteSessions[satellite].reported else "the satellite had not reported"
     awaited := awaited + { satellite }
     emit RemoteLost(node: satellite)
   }
   /// Ends a session. A parent that is still connected to the satellite starts the next one.
-  routine endTenure(satellite: Node) {
+  routine endSession(satellite: Node) {
     forgetState(satellite)
-    liaisons := liaisons - { satellite }
+    remoteSessions := remoteSessions - { satellite }
     gained := gained + { satellite } & linked
   }
 
   /// Passes a satellite's delivered report to the controller.
-  routine hear(satellite: Node, report: Account) {
+  routine deliverReport(satellite: Node, report: RemoteReport) {
     match report {
-      WholeState(own) where not liaisons[satellite].reported => {
-        liaisons[satellite].reported := true
-        unnoted := unnoted + { satellite }
+      WholeState(own) where not remoteSessions[satellite].reported => {
+        remoteSessions[satellite].reported := true
+        unstored := unstored + { satellite }
         awaited := awaited - { satellite }
         overdue := Some((overdue ?? {}) - { satellite })
         // Transitions pause again, because other satellites may follow and one transition can then cover them all.
         if satellite in excused { excused := {} }
         // Thousands of satellites may need more than one grace period, so each arrival restarts it.
-        if satellite in timed { arm patience for grace }
+        if satellite in timed { arm gracePeriod for grace }
         emit RemoteFound(node: satellite, own: own)
       }
-      JobResult(job, ending) where liaisons[satellite].reported => emit RemoteRan(
+      JobResult(job, ending) where remoteSessions[satellite].reported => emit RemoteResult(
         node: satellite,
         job: job,
         ending: ending
       )
-      ShutdownWanted where liaisons[satellite].reported => emit RemoteRetires(node: satellite)
+      ShutdownWanted where remoteSessions[satellite].reported => emit RemoteShutdownRequested(node: satellite)
       _ => ignore "the report is out of sequence"
     }
   }
@@ -299,91 +315,91 @@ machine RemoteNodes {
   /// Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
   /// disk.
   routine beginRound() {
-    noting := unnoted
-    unnoted := {}
+    storing := unstored
+    unstored := {}
     silent := peers
     revised := false
-    emit RemotesSeen(nodes: noting)
-    emit Announce(msg: Noted(ring: current))
+    emit RemotesSeen(nodes: storing)
+    emit Announce(msg: StoredAck(ring: current))
   }
 
   /// Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
   /// outstanding.
   routine review() {
     announce()
-    if silent == {} and (unnoted != {} or revised) { beginRound() }
+    if silent == {} and (unstored != {} or revised) { beginRound() }
     timed := if acts then timed & awaited else {}
-    if timed == {} { cancel patience }
+    if timed == {} { cancel gracePeriod }
     if acts and timed == {} and awaited != {} {
       timed := awaited
-      arm patience for grace
+      arm gracePeriod for grace
     }
     skipGrace()
     let missing = if acts then awaited else {}
     excused := excused & missing & vetted
     let excusable = missing != excused and missing subset vetted
-    if excusable and not lulling { arm lull }
-    if lulling and not excusable { cancel lull }
-    lulling := excusable
+    if excusable and not resumePending { arm resumeDelay }
+    if resumePending and not excusable { cancel resumeDelay }
+    resumePending := excusable
     if silent == {} and missing == excused { emit Proceed(without: missing) }
   }
 
   on SwitchedOffLate(node) in Tracking {
     when node in listed else "the node is not a satellite"
     switchedOff := switchedOff + { node }
-    arm suspicion
+    arm switchOffExpiry
     skipGrace()
   }
   ignore SwitchedOffLate in Dormant because "the next ring gives every satellite a grace period"
-  on suspicion in Tracking { switchedOff := {} }
+  on switchOffExpiry in Tracking { switchedOff := {} }
 
   /// Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
   /// once.
   routine skipGrace() {
-    let lost = switchedOff & timed - keys(liaisons)
+    let lost = switchedOff & timed - keys(remoteSessions)
     when lost != {} else "no satellite that was switched off is in its grace period"
     switchedOff := switchedOff - lost
-    emit Announce(msg: GivesUp(ring: current, satellites: lost))
+    emit Announce(msg: GracePeriodOver(ring: current, satellites: lost))
   }
 
-  on lull in Tracking {
+  on resumeDelay in Tracking {
     when self == min(peers) else "only the member with the lowest id sends this"
-    emit Announce(msg: GoesOn(ring: current))
+    emit Announce(msg: ResumeWithoutSatellites(ring: current))
   }
 
-  on patience in Tracking {
+  on gracePeriod in Tracking {
     when self == min(peers) else "only the member with the lowest id sends this"
-    emit Announce(msg: GivesUp(ring: current, satellites: timed))
+    emit Announce(msg: GracePeriodOver(ring: current, satellites: timed))
   }
-  ignore patience, lull, suspicion in Dormant because "a new ring was installed meanwhile"
+  ignore gracePeriod, resumeDelay, switchOffExpiry in Dormant because "a new ring was installed meanwhile"
 
   // ---------------------------------------------------------------- the transition
 
   on Planned(transition, cluster) in Tracking {
-    notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }
+    notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }
   }
 
   /// Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
-  on Directed(node, directive) in Tracking {
+  on CommandSatellite(node, directive) in Tracking {
     // A satellite that has only just reported may have booted since it was fenced, and must not be made to exit.
-    let spared = directive == Dismiss and (node in unnoted or node in noting)
-    if isParentOf(node) and liaisons[node].reported and not spared {
+    let spared = directive == Dismiss and (node in unstored or node in storing)
+    if isParentOf(node) and remoteSessions[node].reported and not spared {
       let notice = match directive {
         BeginJob(job, _, _) => get(get(notices, node) ?? {}, job)
         _ => None
       }
-      let session = Tenure(ring: current, serial: liaisons[node].serial)
+      let session = RemoteSession(ring: current, serial: remoteSessions[node].serial)
       emit Prepare(satellite: node, session: session, directive: directive, notice: notice)
     }
     when directive == Dismiss else "the session continues"
-    liaisons := liaisons - { node }
+    remoteSessions := remoteSessions - { node }
     gained := gained + { node } & linked
     awaited := awaited - { node }
     review()
   }
-  ignore Planned, Directed in Dormant because "the CIB has no satellites"
+  ignore Planned, CommandSatellite in Dormant because "the CIB has no satellites"
 
   on Prepared(satellite, session, directive, notice, call) {
-    send Direct(session, directive: directive, notice: notice, call: call) to { satellite } & linked
+    send RemoteCommand(session, directive: directive, notice: notice, call: call) to { satellite } & linked
   }
 }

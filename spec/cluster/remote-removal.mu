@@ -1,7 +1,7 @@
 /// Checks whether satellites can safely be removed from the configuration.
 
-use cluster/controller: Cluster, satellitesOf
-use cluster/outcomes: ownOf
+use cluster/messages: Cluster, satellitesOf
+use cluster/outcomes: nodeHistoryOf
 use cluster/peers: activeIn
 use cluster/roster: runsNothing
 use policy/cib: Cib
@@ -21,7 +21,7 @@ fn mayBeBusy(cib: Cib, host: int): bool {
     Some(peer) => peer.online > 0
     None => false
   }
-  return online or not runsNothing(entry, options) or options.fencing and activeIn(ownOf(entry)) != []
+  return online or not runsNothing(entry, options) or options.fencing and activeIn(nodeHistoryOf(entry)) != []
 }
 
 /// The satellites of the CIB that a reload removes from the parents' list. The parents would disconnect them, and the cluster would

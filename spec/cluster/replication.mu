@@ -18,13 +18,13 @@
 
 use totem/types: Ring, Regular, SyncDone, Transitional
 use cluster/properties: Revised, Acknowledged, Superseded, InForce
-use cluster/nodelist: Amend
+use cluster/nodelist: AmendNodes
 use policy/values: Block, merged, nobody, truth
-use cluster/controller: Cluster, Configuration, Order, Announce, Announced, Ask, Answer, Withdraw, FirstCib, Loaded,
-  Synchronized, Reconfigured, Serving, Obey, flag, ringNodesOf
-use cluster/edits: Edit, logged, noEdits, tookEffect
+use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
+  Withdraw, FirstCib, Loaded, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, ringNodesOf
+use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
-use cluster/roster: Seating, reseated
+use cluster/roster: NodeMapping, withNodesChanged
 
 /// The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
 /// them.
@@ -61,7 +61,7 @@ machine CibStore {
 /// - `revision`: the revision that the answer acknowledges.
 /// - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
 type Pending = {
-  order: Order,
+  order: ClusterRequest,
   base: int,
   waiting: set<Node>?,
   revision: Revision?,
@@ -77,7 +77,7 @@ fn effective(configuration: Configuration): Cluster {
   for n, on in configuration.standby & keys(cluster.hosts) {
     let h = cluster.hosts[n]
     cluster.cib.nodes[h].permanent :=
-      [Block(rule: Known(true), values: { "standby": flag(on) })] + cluster.cib.nodes[h].permanent
+      [Block(rule: Known(true), values: { "standby": booleanValue(on) })] + cluster.cib.nodes[h].permanent
   }
   return cluster
 }
@@ -102,9 +102,10 @@ fn edited(cluster: Cluster, edit: Edit): list<Cluster> = match edit.content {
 }
 
 /// Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
-fn isPerishable(order: Order): bool = order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _)
+fn isPerishable(order: ClusterRequest): bool =
+  order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _)
 
-fn needsQuorum(order: Order): bool = not (order == Retire or order == Barrier or order is CleanUp(_))
+fn needsQuorum(order: ClusterRequest): bool = not (order == RequestShutdown or order == Barrier or order is CleanUp(_))
 
 machine Replicator {
   config {
@@ -190,25 +191,25 @@ machine Replicator {
     if config.comparesDigests {
       emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
-    emit Announce(msg: Offers(ring, revision: revision(), served: served))
+    emit Announce(msg: RevisionOffer(ring, revision: revision(), served: served))
   }
 
   on Announced(msg, from) {
     match msg {
       HasDigest(ring, digest) where ring == synced => digests[from] := digest
-      Offers(ring, theirs, running) where ring == synced => {
+      RevisionOffer(ring, theirs, running) where ring == synced => {
         offers[from] := Offer(revision: theirs, served: running)
         when replicas subset keys(offers) else "some members have not offered their revision yet"
         if allHaveIt() {
           adopt(configuration())
         } else if self == newest() {
-          emit Announce(msg: Hands(ring, configuration: configuration()))
+          emit Announce(msg: CibSync(ring, configuration: configuration()))
         }
         offers := {}
       }
-      Hands(ring, given) where ring == synced => adopt(given)
-      KeepsAside(revisions) => conflicts[from] := revisions
-      Asked(id, order, base) where phase == Accepting => apply(id, order, base, from)
+      CibSync(ring, given) where ring == synced => adopt(given)
+      ConflictReport(revisions) => conflicts[from] := revisions
+      RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)
       Applied(asker, id) where asker == self and id in keys(pending) => confirm(id, from)
       _ => ignore "the message is for another machine, or from an earlier ring"
     }
@@ -244,7 +245,7 @@ machine Replicator {
     }
     for one in discarded { emit Discarded(configuration: one) }
     if discarded != [] {
-      emit Announce(msg: KeepsAside(revisions: [d.lineage[0] for d in discarded]))
+      emit Announce(msg: ConflictReport(revisions: [d.lineage[0] for d in discarded]))
     }
     emit Synchronized(cluster: effective(given), changed: redefined(before, given))
   }
@@ -252,7 +253,9 @@ machine Replicator {
   /// Sends the pending requests on the new ring, and starts to accept requests.
   on Serving(quorate) {
     if phase == Syncing {
-      for id, p in pending { emit Announce(msg: Asked(id, order: p.order, base: p.base)) }
+      for id, p in pending {
+        emit Announce(msg: RequestSubmitted(id, order: p.order, base: p.base))
+      }
     }
     become Accepting
     writable := quorate
@@ -267,16 +270,16 @@ machine Replicator {
 
   // ---------------------------------------------------------------- requests
 
-  on Ask(id, order) {
+  on SubmitRequest(id, order) {
     when id not in keys(pending) else "the request is already pending"
     if order is Revise(_) and exists _, p in pending: p.order is Revise(_) {
       // The log holds one receipt per node, so a node can have only one edit pending.
-      emit Answer(id, done: false)
+      emit RequestAnswered(id, done: false)
       return
     }
     pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)
     if phase == Accepting {
-      emit Announce(msg: Asked(id, order: order, base: revision().epoch))
+      emit Announce(msg: RequestSubmitted(id, order: order, base: revision().epoch))
     } else if isPerishable(order) {
       answer(id, false)
     }
@@ -284,7 +287,7 @@ machine Replicator {
   on Withdraw(id) { pending := pending - { id } }
 
   /// Applies a delivered request on every member. The sender then waits for all members' confirmations.
-  routine apply(id: int, order: Order, base: int, from: Node) {
+  routine apply(id: int, order: ClusterRequest, base: int, from: Node) {
     let allowed = writable or not needsQuorum(order)
     let before = revision()
     var accepted = true
@@ -295,8 +298,8 @@ machine Replicator {
         configuration() with { standby: configuration().standby + { node: on } }
       )
       // A revocation is safe without quorum, so it is applied, although it is not acknowledged.
-      SetTicket(_, granted, _) where not granted => emit Obey(order, from: from)
-      _ => if allowed { emit Obey(order, from: from) }
+      SetTicket(_, granted, _) where not granted => emit ApplyRequest(order, from: from)
+      _ => if allowed { emit ApplyRequest(order, from: from) }
     }
     if allowed { emit Announce(msg: Applied(asker: from, id: id)) }
     when from == self and id in keys(pending) else "the request is from another node, or was withdrawn"
@@ -332,7 +335,10 @@ machine Replicator {
     }
     if edit.resolves { forgetConflicts() }
     revise(
-      redefining(results[0], edit.changed) with { standby: {}, edits: logged(before.edits, origin, edit, next().epoch) }
+      redefining(
+        results[0],
+        edit.changed
+      ) with { standby: {}, edits: withEditLogged(before.edits, origin, edit, next().epoch) }
     )
     return true
   }
@@ -367,7 +373,7 @@ machine Replicator {
       _ => ignore "it acknowledges no change"
     }
     pending := pending - { id }
-    emit Answer(id, done: done)
+    emit RequestAnswered(id, done: done)
   }
 
   fn next(): Revision = Revision(ring: synced, epoch: revision().epoch + 1)
@@ -403,9 +409,13 @@ machine Replicator {
   }
 
   /// Adds and removes nodes, as `cluster/nodelist` has decided.
-  on Amend(added, removed) {
+  on AmendNodes(added, removed) {
     let before = configuration()
-    let now = reseated(Seating(nodes: before.cluster.cib.nodes, hosts: before.cluster.hosts), added, removed)
+    let now = withNodesChanged(
+      NodeMapping(nodes: before.cluster.cib.nodes, hosts: before.cluster.hosts),
+      added,
+      removed
+    )
     let cluster = before.cluster with { hosts: now.hosts, cib: before.cluster.cib with { nodes: now.nodes } }
     revise(before with { cluster: cluster, standby: before.standby - removed })
   }

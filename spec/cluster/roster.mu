@@ -6,7 +6,7 @@ use policy/unpack/options: optionsOf
 use policy/state: Options
 
 /// The nodes of a CIB, and the index among them of each node id.
-type Seating = { nodes: list<NodeEntry>, hosts: map<Node, int> }
+type NodeMapping as "Seating" = { nodes: list<NodeEntry>, hosts: map<Node, int> }
 
 /// The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
 fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>): Roster =
@@ -25,7 +25,7 @@ fn runsNothing(node: NodeEntry, options: Options): bool =
     }
 
 /// Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
-fn reseated(before: Seating, added: map<Node, NodeEntry>, removed: set<Node>): Seating {
+fn withNodesChanged(before: NodeMapping, added: map<Node, NodeEntry>, removed: set<Node>): NodeMapping {
   let vacated = toSet(values(before.hosts & removed))
   var nodes = [before.nodes[h] for h in indices(before.nodes) where h not in vacated]
   for _, entry in added {
@@ -36,5 +36,5 @@ fn reseated(before: Seating, added: map<Node, NodeEntry>, removed: set<Node>): S
   }
   let hostByName = { nodes[h].name: h for h in indices(nodes) }
   let stay = { n: hostByName[before.nodes[h].name] for n, h in before.hosts - removed }
-  return Seating(nodes: nodes, hosts: stay + { n: hostByName[entry.name] for n, entry in added })
+  return NodeMapping(nodes: nodes, hosts: stay + { n: hostByName[entry.name] for n, entry in added })
 }

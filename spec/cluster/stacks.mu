@@ -25,18 +25,19 @@ use cluster/replication: CibStore, Replicator
 use cluster/versions: Versions
 use cluster/watchdog: WatchdogWitness
 use cluster/nodelist: Nodelist
-use cluster/controller: Controller, CibWord, Announce, Announced
+use cluster/controller: Controller
+use cluster/messages: ControllerMessage, Announce, Announced
 
 /// Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
-extern fn written(word: CibWord): text
-extern fn read(body: text): list<CibWord>
+extern fn written(word: ControllerMessage): text
+extern fn read(body: text): list<ControllerMessage>
 extern fn sizeOf(body: text): int
 /// The bytes from offset `from` up to `upTo`, or up to the end if that comes first.
 extern fn cut(body: text, from: int, upTo: int): text
 extern fn joined(parts: list<text>): text
 
 /// The size in bytes beyond which a message is not reassembled.
-const largestWord: int = 134_217_728
+const largestControllerMessage: int = 134_217_728
 
 /// The process group of the controllers' messages. No process joins it, so corosync orders its messages but delivers them to no client.
 const controllers: text = "muster-resources-3"
@@ -60,15 +61,15 @@ machine ControllerWords {
     let body = written(msg)
     let count = (sizeOf(body) - 1) div config.largestPart + 1
     if count == 1 {
-      say(1, body)
+      multicastBody(1, body)
     } else {
       for i in [0 .. count
         - 1] {
-        say(count * mostParts + i, cut(body, i * config.largestPart, (i + 1) * config.largestPart))
+        multicastBody(count * mostParts + i, cut(body, i * config.largestPart, (i + 1) * config.largestPart))
       }
     }
   }
-  routine say(pid: int, body: text) {
+  routine multicastBody(pid: int, body: text) {
     emit Multicast(payload: GroupMcast(group: controllers, pid: pid, body: body, size: sizeOf(body)))
   }
 
@@ -77,7 +78,7 @@ machine ControllerWords {
     when payload is GroupMcast(group, pid, body, _) and group == controllers
       else "the message is not for the controllers' group"
     if pid < mostParts {
-      hear(body, peer)
+      deliverBody(body, peer)
     } else {
       assemble(body, pid mod mostParts, pid div mostParts, peer)
     }
@@ -87,14 +88,14 @@ machine ControllerWords {
     let before = if index == 0 then [] else get(begun, peer) ?? []
     begun := begun - { peer }
     when size(before) == index and index < count else "the first fragments were sent on another ring"
-    when sum(sizeOf(one) for one in before) < largestWord else "the message exceeds the size limit"
+    when sum(sizeOf(one) for one in before) < largestControllerMessage else "the message exceeds the size limit"
     if index + 1 < count {
       begun[peer] := append(before, body)
     } else {
-      hear(joined(append(before, body)), peer)
+      deliverBody(joined(append(before, body)), peer)
     }
   }
-  routine hear(body: text, peer: Node) {
+  routine deliverBody(body: text, peer: Node) {
     for msg in read(body) { emit Announced(msg, from: peer) }
   }
 }

@@ -1,7 +1,7 @@
 /// Converts the scheduler's transition graph to the steps that the controller executes. A step corresponds to a synapse of Pacemaker's
 /// graph: an action, and the actions that must finish before it.
 
-use cluster/outcomes: Job, isProbe, mayRun, ownOf, runs
+use cluster/outcomes: Job, isProbe, mayRun, nodeHistoryOf, runs
 use policy/cib: Cib, Outcome
 use policy/unpack/failures: valuesOf
 use policy/scheduler: Transition, schedule
@@ -10,37 +10,37 @@ use policy/state: Action, Key, Resource, Task, Work, promoted, stopped
 use policy/values: time
 
 /// The action of a step. `host` is a node's index in the CIB.
-type Deed =
+type StepCommand as "Deed" =
   // A pseudo-action, which only orders other steps.
-  | Passes
+  | PseudoAction as "Passes"
   // Runs a resource operation.
-  | Runs(host: int, job: Job)
+  | RunOperation as "Runs"(host: int, job: Job)
   // Cancels a recurring operation.
-  | Ends(host: int, job: Job)
+  | CancelOperation as "Ends"(host: int, job: Job)
   // Clears a resource's fail counts.
-  | Forgives(host: int, name: text)
+  | ClearFailCount as "Forgives"(host: int, name: text)
   // Deletes a resource's history.
-  | Forgets(host: int, name: text)
+  | DeleteHistory as "Forgets"(host: int, name: text)
   // Fences the node, or unfences it if `action` is on.
-  | Fences(host: int, action: text)
+  | FenceNode as "Fences"(host: int, action: text)
   // Completes the node's shutdown, after its resources have stopped.
-  | Releases(host: int)
+  | ShutDownNode as "Releases"(host: int)
 
 /// `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
 /// that must finish first.
-type Step = { deed: Deed, action: int, after: set<int>, begun: bool }
+type Step = { command as "deed": StepCommand, action: int, after: set<int>, begun: bool }
 
-fn stepsOf(cib: Cib): map<int, Step> = stepsIn(decided(cib))
+fn stepsOf(cib: Cib): map<int, Step> = stepsIn(runScheduler(cib))
 
 /// Runs the scheduler.
-fn decided(cib: Cib): Transition = schedule(cib)
+fn runScheduler(cib: Cib): Transition = schedule(cib)
 
 /// The steps of a transition by action index, without those that can never run.
 fn stepsIn(transition: Transition): map<int, Step> {
-  let never = hopeless(transition)
+  let never = unrunnableActions(transition)
   return {
     s.action: Step(
-      deed: deedOf(transition.work, transition.work.actions[s.action]),
+      command: stepCommandOf(transition.work, transition.work.actions[s.action]),
       action: s.action,
       after: toSet(s.inputs),
       begun: false
@@ -51,7 +51,7 @@ fn stepsIn(transition: Transition): map<int, Step> {
 }
 
 /// The actions that wait, directly or indirectly, for an action that is not in the graph.
-fn hopeless(transition: Transition): set<int> {
+fn unrunnableActions(transition: Transition): set<int> {
   var all: set<int> = {}
   var more = { s.action for s in transition.synapses where s.missing != [] }
   while more != {} limit size(transition.synapses) {
@@ -85,45 +85,47 @@ fn unabortable(steps: map<int, Step>, work: Work): set<int> =
   {
     id
     for id, s in steps
-    where id >= 0 and (s.deed == Passes or taskOf(s) == "notify") and work.actions[s.action].priority == infinity
+    where id >= 0
+      and (s.command == PseudoAction or taskOf(s) == "notify")
+      and work.actions[s.action].priority == infinity
   }
 
 /// The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
-fn carriedOver(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
+fn withHostsRemapped(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
   var kept: map<int, Step> = {}
   for id, step in steps {
-    if step.deed is Runs(h, job) and step.begun and h in keys(moves) {
-      kept[id] := step with { deed: Runs(host: moves[h], job: job) }
+    if step.command is RunOperation(h, job) and step.begun and h in keys(moves) {
+      kept[id] := step with { command: RunOperation(host: moves[h], job: job) }
     }
   }
   return kept
 }
 
-fn hostOf(step: Step): int? = match step.deed {
-  Runs(h, _) => Some(h)
-  Fences(h, _) => Some(h)
+fn hostOf(step: Step): int? = match step.command {
+  RunOperation(h, _) => Some(h)
+  FenceNode(h, _) => Some(h)
   _ => None
 }
-fn taskOf(step: Step): text = match step.deed {
-  Runs(_, job) => job.task
+fn taskOf(step: Step): text = match step.command {
+  RunOperation(_, job) => job.task
   _ => ""
 }
-fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.deed is Runs(_, _)]
+fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.command is RunOperation(_, _)]
 
 /// Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
 /// that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
 fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
   {
-    id: match s.deed {
-      Runs(_, job) where job.task == "promote" =>
-        s with { after: s.after + { p for p, other in steps where probed(other) == Some(job.name) } }
+    id: match s.command {
+      RunOperation(_, job) where job.task == "promote" =>
+        s with { after: s.after + { p for p, other in steps where probedResource(other) == Some(job.name) } }
       _ => s
     }
     for id, s in steps
   }
 /// The resource that a step probes, if it is a probe.
-fn probed(step: Step): text? = match step.deed {
-  Runs(_, job) where isProbe(job) => Some(job.name)
+fn probedResource(step: Step): text? = match step.command {
+  RunOperation(_, job) where isProbe(job) => Some(job.name)
   _ => None
 }
 
@@ -150,11 +152,11 @@ fn withoutDoubtfulStarts(steps: map<int, Step>, work: Work): map<int, Step> {
         {
           id
           for id, s in steps
-          where match s.deed {
-            Runs(_, job) =>
+          where match s.command {
+            RunOperation(_, job) =>
               job.task == "start"
                 and exists n in work.cib.nodes:
-                  exists h in ownOf(n).histories: h.name == job.name and isDoubtful(h.outcomes)
+                  exists h in nodeHistoryOf(n).histories: h.name == job.name and isDoubtful(h.outcomes)
             _ => false
           }
         }
@@ -166,23 +168,23 @@ fn isDoubtful(outcomes: list<Outcome>): bool = mayRun(outcomes) and not runs(out
 fn fencingIn(steps: map<int, Step>): map<int, text> {
   var actions: map<int, text> = {}
   for _, step in steps {
-    if step.deed is Fences(h, action) and step.begun { actions[h] := action }
+    if step.command is FenceNode(h, action) and step.begun { actions[h] := action }
   }
   return actions
 }
 
 /// The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
 /// unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
-fn ready(steps: map<int, Step>): list<int> {
+fn readySteps(steps: map<int, Step>): list<int> {
   let next = [id for id, s in steps where isUnblocked(steps, s)]
   if next != [] or exists _, s in steps: s.begun { return next }
   let unfencing = [
     id
     for id, s in steps
-    where s.deed is Fences(_, "on") and no _, other in steps & s.after: other.deed is Fences(_, _)
+    where s.command is FenceNode(_, "on") and no _, other in steps & s.after: other.command is FenceNode(_, _)
   ]
   if unfencing != [] { return unfencing }
-  return [id for id, s in steps where probed(s) != None]
+  return [id for id, s in steps where probedResource(s) != None]
 }
 
 /// Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
@@ -190,34 +192,34 @@ fn ready(steps: map<int, Step>): list<int> {
 fn isUnblocked(steps: map<int, Step>, s: Step): bool =
   not s.begun
     and (no id in s.after: id in steps)
-    and match s.deed {
-      Releases(h) => no _, other in steps: hostOf(other) == Some(h) and taskOf(other) == "monitor"
+    and match s.command {
+      ShutDownNode(h) => no _, other in steps: hostOf(other) == Some(h) and taskOf(other) == "monitor"
       _ => true
     }
 
-fn deedOf(work: Work, action: Action): Deed {
-  if action.pseudo { return Passes }
+fn stepCommandOf(work: Work, action: Action): StepCommand {
+  if action.pseudo { return PseudoAction }
   return match action.host {
-    None => Passes
+    None => PseudoAction
     Some(h) => match action.resource {
       None =>
         if action.task == Fence
-          then Fences(host: h, action: if action.key.moment == "on" then "on" else work.options.fenceAction)
-        else if action.task == Shutdown then Releases(host: h)
-        else Passes
+          then FenceNode(host: h, action: if action.key.moment == "on" then "on" else work.options.fenceAction)
+        else if action.task == Shutdown then ShutDownNode(host: h)
+        else PseudoAction
       Some(r) => match action.task {
-        ClearFailures => Forgives(host: h, name: work.resources[r].name)
-        Delete => Forgets(host: h, name: work.resources[r].name)
-        ClearHistory => Forgets(host: h, name: work.resources[r].name)
-        Cancel => Ends(host: h, job: jobOf(work, r, "monitor", action.key))
-        task => Runs(host: h, job: jobOf(work, r, called(task), action.key))
+        ClearFailures => ClearFailCount(host: h, name: work.resources[r].name)
+        Delete => DeleteHistory(host: h, name: work.resources[r].name)
+        ClearHistory => DeleteHistory(host: h, name: work.resources[r].name)
+        Cancel => CancelOperation(host: h, job: jobOf(work, r, "monitor", action.key))
+        task => RunOperation(host: h, job: jobOf(work, r, agentActionOf(task), action.key))
       }
     }
   }
 }
 
 /// The name of the agent's action for a task.
-fn called(task: Task): text = match task {
+fn agentActionOf(task: Task): text = match task {
   Start => "start"
   Stop => "stop"
   Promote => "promote"
@@ -230,12 +232,12 @@ fn called(task: Task): text = match task {
 }
 
 /// The default timeout of an operation, in milliseconds.
-const patience: int = 20_000
+const defaultOperationTimeout: int = 20_000
 
 fn jobOf(work: Work, r: int, task: text, key: Key): Job {
   let resource = work.resources[r]
   let entry = work.cib.resources[resource.entry]
-  let asked = time(valuesOf(work, r, task, key.interval), "timeout", patience)
+  let asked = time(valuesOf(work, r, task, key.interval), "timeout", defaultOperationTimeout)
   return Job(
     name: resource.name,
     number: if resource.unique then resource.number else None,
@@ -244,14 +246,14 @@ fn jobOf(work: Work, r: int, task: text, key: Key): Job {
     type: entry.type,
     task: task,
     interval: key.interval,
-    timeout: if asked > 0 then asked else patience,
-    expected: if task == "monitor" then watched(resource, key.interval) else 0,
+    timeout: if asked > 0 then asked else defaultOperationTimeout,
+    expected: if task == "monitor" then expectedExitCode(resource, key.interval) else 0,
     notifies: if task == "notify" then Some(key) else None
   )
 }
 
 /// The expected exit code of a monitor, according to its role. A probe expects 7, not running.
-fn watched(resource: Resource, interval: int): int {
+fn expectedExitCode(resource: Resource, interval: int): int {
   if interval == 0 { return 7 }
   let role = match first([o.role for o in resource.operations where o.name == "monitor" and o.interval == interval]) {
     Some(role) => role

@@ -2,10 +2,10 @@
 /// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
 /// `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
 
-use cluster/outcomes: mayRun, ownOf
-use cluster/peers: isClean, updated
+use cluster/outcomes: mayRun, nodeHistoryOf
+use cluster/peers: isClean, withNodeHistory
 use cluster/recovery: lineage
-use cluster/steps: Step, inFlight, probed, taskOf, withSuccessors
+use cluster/steps: Step, inFlight, probedResource, taskOf, withSuccessors
 use policy/cib: Cib, NodeEntry, Outcome, Ticket
 use policy/unpack/options: optionsOf
 use policy/state: Work, promoted, started
@@ -43,7 +43,7 @@ fn underDeadman(cib: Cib): set<text> =
   dependentsOfAll(cib, [t for t in dependencies(cib) where t.loss == "fence" and not optionsOf(cib).maintenance])
 
 /// Whether a resource may be active although its ticket is not granted.
-fn overdue(cib: Cib): bool {
+fn mayRunWithoutTicket(cib: Cib): bool {
   let names = withoutTicket(cib)
   return names != {} and exists node in cib.nodes: mayHave(node, names)
 }
@@ -51,7 +51,7 @@ fn overdue(cib: Cib): bool {
 /// Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
 /// has not been probed there.
 fn mayHave(node: NodeEntry, names: set<text>): bool {
-  let histories = [h for h in ownOf(node).histories where h.name in names]
+  let histories = [h for h in nodeHistoryOf(node).histories where h.name in names]
   let unknown = match node.peer {
     Some(p) where p.online > 0 => exists name in names: no h in histories: h.name == name
     _ => not isClean(node)
@@ -64,7 +64,12 @@ fn mayHave(node: NodeEntry, names: set<text>): bool {
 fn assumingActive(cib: Cib): Cib =
   cib with {
     nodes: [
-      updated(n, ownOf(n) with { histories: [h with { outcomes: atWorst(h.outcomes) } for h in ownOf(n).histories] })
+      withNodeHistory(
+        n,
+        nodeHistoryOf(
+          n
+        ) with { histories: [h with { outcomes: atWorst(h.outcomes) } for h in nodeHistoryOf(n).histories] }
+      )
       for n in cib.nodes
     ]
   }
@@ -86,7 +91,7 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
   var more = {
     id
     for id, s in steps - held
-    where s.deed is Fences(_, _) or taskOf(s) in { "stop", "demote", "monitor" }
+    where s.command is FenceNode(_, _) or taskOf(s) in { "stop", "demote", "monitor" }
   }
   while more != {} limit size(steps) {
     wanted := wanted + more
@@ -97,20 +102,21 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
 }
 
 /// Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
-fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.deed {
-  Runs(host, job) where probed(step) != None =>
-    job.name not in names or exists h in ownOf(cib.nodes[host]).histories: h.name == job.name and h.number == job.number
-  Runs(host, job) =>
+fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.command {
+  RunOperation(host, job) where probedResource(step) != None =>
+    job.name not in names
+      or exists h in nodeHistoryOf(cib.nodes[host]).histories: h.name == job.name and h.number == job.number
+  RunOperation(host, job) =>
     job.task not in { "stop", "demote", "notify" }
-      or exists h in ownOf(cib.nodes[host]).histories:
+      or exists h in nodeHistoryOf(cib.nodes[host]).histories:
         h.name == job.name and exists o in h.outcomes: o.status == -1 and o.task in { "stop", "demote" }
-  Releases(_) => true
+  ShutDownNode(_) => true
   _ => false
 }
 
 /// Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
 /// resource that is active or unprobed.
-fn vacated(work: Work, steps: map<int, Step>, ticket: text): bool =
+fn isVacated(work: Work, steps: map<int, Step>, ticket: text): bool =
   work.cib.quorate
     and (no host in work.hosts: host.unclean)
     and (no _, s in steps: taskOf(s) in { "stop", "demote" })
@@ -123,8 +129,8 @@ fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
   return
     (no r in work.resources: r.name in names and r.active != [] and (r.role >= least or r.failed))
       and no _, s in steps:
-        match s.deed {
-          Runs(_, job) => job.name in names and job.task == "monitor" and job.interval == 0
+        match s.command {
+          RunOperation(_, job) => job.name in names and job.task == "monitor" and job.interval == 0
           _ => false
         }
 }
@@ -135,10 +141,10 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   var steps = given
   for o in oppositesIn(cib) {
     let others = dependents(cib, o.other)
-    let probes = { id for id, s in given where probed(s) ?? "" in others }
+    let probes = { id for id, s in given where probedResource(s) ?? "" in others }
     let waiters = dependents(cib, o.waiter)
     for id, s in given {
-      if s.deed is Runs(_, job) and job.name in waiters and job.task in { "start", "promote" } {
+      if s.command is RunOperation(_, job) and job.name in waiters and job.task in { "start", "promote" } {
         steps[id].after := steps[id].after + (probes - withSuccessors(steps, { id }))
       }
     }

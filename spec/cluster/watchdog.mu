@@ -17,7 +17,7 @@
 /// - Clocks and devices drift by at most 4 % (`WatchdogDrifting`).
 
 use totem/types: Ring, Regular, SyncDone
-use cluster/controller: Cluster, Announce, Announced, Departing, Reconfigured, Serving, Synchronized, ringNodesOf
+use cluster/messages: Cluster, Announce, Announced, Departing, Reconfigured, Serving, Synchronized, ringNodesOf
 use cluster/fencer: AwaitReset, ResetOver, SelfFencing
 use policy/unpack/options: optionsOf
 use policy/values: merged, nobody, time
@@ -32,16 +32,16 @@ signal WatchdogStarved(fenced: bool)
 
 /// The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
 /// other.
-type Hindrance = NoTimeout | NoFencing | QuorumIgnored | Maintenance | TwoNodes
+type DisabledReason as "Hindrance" = NoTimeout | NoFencing | QuorumIgnored | Maintenance | TwoNodes
 /// The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
-type Terms = { timeout: duration, hosts: set<Node>, hindrance: Hindrance? }
-const noTerms: Terms = Terms(timeout: 0s, hosts: {}, hindrance: Some(NoTimeout))
+type WatchdogSettings as "Terms" = { timeout: duration, hosts: set<Node>, hindrance: DisabledReason? }
+const noWatchdogSettings: WatchdogSettings = WatchdogSettings(timeout: 0s, hosts: {}, hindrance: Some(NoTimeout))
 
-fn termsOf(cluster: Cluster): Terms {
+fn watchdogSettingsOf(cluster: Cluster): WatchdogSettings {
   let given = merged(cluster.cib.settings, nobody)
   let timeout = time(given, "fencing-watchdog-timeout", time(given, "stonith-watchdog-timeout", 0))
   let hosts = ringNodesOf(cluster)
-  if timeout == 0 { return noTerms with { hosts: hosts } }
+  if timeout == 0 { return noWatchdogSettings with { hosts: hosts } }
   let options = optionsOf(cluster.cib)
   let hindrance =
     if not options.fencing then Some(NoFencing)
@@ -49,7 +49,7 @@ fn termsOf(cluster: Cluster): Terms {
     else if size(hosts) == 2 then Some(TwoNodes)
     else if options.maintenance then Some(Maintenance)
     else None
-  return Terms(timeout: timeout * 1ms, hosts: hosts, hindrance: hindrance)
+  return WatchdogSettings(timeout: timeout * 1ms, hosts: hosts, hindrance: hindrance)
 }
 
 /// The longest time from the renewal of a lease to the reset. The device's timeout counts three times: the daemon may stall between its
@@ -58,9 +58,9 @@ fn termsOf(cluster: Cluster): Terms {
 fn deadlineOf(lease: duration, device: duration): duration = (lease + device * 3) * 11 div 10
 
 /// Whether a node with this deadline can be fenced by its watchdog.
-fn fits(terms: Terms, deadline: duration): bool =
+fn fits(terms: WatchdogSettings, deadline: duration): bool =
   terms.hindrance == None and (terms.timeout < 0s or deadline <= terms.timeout)
-fn isMajority(some: set<Node>, terms: Terms): bool = 2 * size(some & terms.hosts) > size(terms.hosts)
+fn isMajority(some: set<Node>, terms: WatchdogSettings): bool = 2 * size(some & terms.hosts) > size(terms.hosts)
 
 /// Renews this node's lease and feeds its device.
 machine Watchdog {
@@ -76,7 +76,7 @@ machine Watchdog {
   phases Disarmed, Armed, Doomed
   state {
     /// The settings of the current CIB.
-    terms: Terms = noTerms
+    terms: WatchdogSettings = noWatchdogSettings
     /// The current ring.
     current: Ring = Ring(rep: self, seq: 0)
     /// For each member, the number of heartbeats that it has not acknowledged.
@@ -100,10 +100,10 @@ machine Watchdog {
   /// The members that have acknowledged every heartbeat.
   fn answered(): set<Node> = { n for n, count in owed where count == 0 }
 
-  on Synchronized(cluster) { terms := termsOf(cluster) }
+  on Synchronized(cluster) { terms := watchdogSettingsOf(cluster) }
   on Reconfigured(cluster) {
-    when termsOf(cluster) != terms else "it does not concern watchdogs"
-    terms := termsOf(cluster)
+    when watchdogSettingsOf(cluster) != terms else "it does not concern watchdogs"
+    terms := watchdogSettingsOf(cluster)
     heartbeat()
   }
   on Regular(ring, members) {
@@ -190,7 +190,7 @@ type Deadline = { seq: int, after: duration }
 machine WatchdogWitness {
   state {
     /// The settings of the current CIB.
-    rules: Terms = noTerms
+    rules: WatchdogSettings = noWatchdogSettings
     /// The current ring.
     installed: Ring = Ring(rep: self, seq: 0)
     /// Its members.
@@ -206,9 +206,9 @@ machine WatchdogWitness {
   }
   timer wait(node: Node) = 0s
 
-  on Synchronized(cluster) { rules := termsOf(cluster) }
+  on Synchronized(cluster) { rules := watchdogSettingsOf(cluster) }
   on Reconfigured(cluster) {
-    rules := termsOf(cluster)
+    rules := watchdogSettingsOf(cluster)
     recount()
   }
   on Regular(ring, members) {
@@ -239,9 +239,9 @@ machine WatchdogWitness {
   on AwaitReset(node) {
     when node != self else "the target is this node"
     waiting[node] := witnesses
-    emit Announce(msg: AwaitsReset(ring: installed, node: node, time: max(rules.timeout, deadlines[node].after)))
+    emit Announce(msg: ResetWaitRequest(ring: installed, node: node, time: max(rules.timeout, deadlines[node].after)))
   }
-  on wait(node) { emit Announce(msg: Waited(ring: installed, node: node)) }
+  on wait(node) { emit Announce(msg: ResetWaitDone(ring: installed, node: node)) }
 
   on Announced(msg, from) {
     match msg {
@@ -253,10 +253,10 @@ machine WatchdogWitness {
         emit Announce(msg: HeartbeatAck(ring, node: from))
       }
       // If the node was seen on a later ring, it may have disarmed its watchdog there, or restarted without one.
-      Brings(_, report) => deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }
+      StateReport(_, report) => deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }
       Fenced(node, done, _) where done => deadlines := deadlines - { node }
-      AwaitsReset(ring, node, time) where ring == installed => arm wait(node) for time
-      Waited(ring, node) where ring == installed and node in keys(waiting) => {
+      ResetWaitRequest(ring, node, time) where ring == installed => arm wait(node) for time
+      ResetWaitDone(ring, node) where ring == installed and node in keys(waiting) => {
         waiting[node] := waiting[node] - { from }
         when waiting[node] == {} else "another member may have left this ring, and renewed the lease"
         waiting := waiting - { node }

@@ -1,7 +1,7 @@
 /// The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
 
-use cluster/outcomes: Ending, Job, ended, forgiven, ownOf, runs, sorted, untouched
-use cluster/peers: absent, down, present
+use cluster/outcomes: AgentResult, Job, withAgentResult, withFailuresCleared, nodeHistoryOf, runs, sorted, emptyHistory
+use cluster/peers: asLost, asFenced, asOnline
 use policy/cib: Cib, History, NodeEntry, Outcome
 use policy/unpack/nodes: isSatellite
 use policy/unpack/options: optionsOf
@@ -81,7 +81,8 @@ fn isRepair(event: Event): bool =
 
 /// The state directly after an event, before the cluster reacts.
 fn befallen(cluster: Situation, survey: Survey, setup: Site, event: Event): Situation = match event {
-  NodeLost(h) => if h in onRing(cluster.cib) then parted(cluster, members(cluster.cib) - { h }) else disconnected(cluster, survey, h)
+  NodeLost(h) =>
+    if h in onRing(cluster.cib) then parted(cluster, members(cluster.cib) - { h }) else disconnected(cluster, survey, h)
   NodeBack(h) => returned(cluster, setup, h)
   Standby(h) => marked(cluster with { standby: cluster.standby + { h } }, h, "standby", true)
   StandbyOver(h) => marked(cluster with { standby: cluster.standby - { h } }, h, "standby", false)
@@ -94,8 +95,13 @@ fn befallen(cluster: Situation, survey: Survey, setup: Site, event: Event): Situ
   FailuresExpire => cleaned(cluster, expiring(cluster, survey))
   QuorumLost => recounted(cluster with { outvoted: true })
   QuorumBack => recounted(cluster with { outvoted: false })
-  TicketLost(t) => cluster with { revoked: cluster.revoked + { t }, cib: cluster.cib with { tickets: cluster.cib.tickets - { t } } }
-  TicketBack(t) => cluster with { revoked: cluster.revoked - { t }, cib: cluster.cib with { tickets: cluster.cib.tickets + { t: false } } }
+  TicketLost(t) =>
+    cluster with { revoked: cluster.revoked + { t }, cib: cluster.cib with { tickets: cluster.cib.tickets - { t } } }
+  TicketBack(t) =>
+    cluster with {
+      revoked: cluster.revoked - { t },
+      cib: cluster.cib with { tickets: cluster.cib.tickets + { t: false } }
+    }
   DeviceSilent(d) => cluster with { silent: cluster.silent + { d } }
 }
 
@@ -120,7 +126,7 @@ fn gathered(inout cluster: Situation, setup: Site) {
   }
   for h in onRing(cluster.cib) + satellites {
     let transient = lacking(cluster.cib.nodes[h].transient + setup.attributes[h], { "shutdown", "terminate" })
-    cluster.cib.nodes[h] := present(cluster.cib.nodes[h], ownAt(cluster, h) with { transient: transient })
+    cluster.cib.nodes[h] := asOnline(cluster.cib.nodes[h], ownAt(cluster, h) with { transient: transient })
   }
   cluster.cib.tickets := { t: false for t in ticketsOf(cluster.cib) }
   cluster.cib.panics := true
@@ -185,7 +191,7 @@ fn over(o: Outcome): Outcome =
 fn parted(given: Situation, side: set<int>): Situation {
   let others = members(given.cib) - side
   var cluster = given with { away: given.away + others }
-  for h in others { cluster.cib.nodes[h] := absent(cluster.cib.nodes[h]) }
+  for h in others { cluster.cib.nodes[h] := asLost(cluster.cib.nodes[h]) }
   return recounted(cluster)
 }
 
@@ -194,16 +200,17 @@ fn disconnected(inout cluster: Situation, survey: Survey, h: int) {
   let node = cluster.cib.nodes[h]
   // A satellite has no connection resource, so it is lost in the same way as a member.
   if isSatellite(node) {
-    cluster.cib.nodes[h] := absent(node)
+    cluster.cib.nodes[h] := asLost(node)
     cluster := cluster with { away: cluster.away + { h } }
     return
   }
   for name, service in survey.services & { node.name } {
     for n in service.hosts { cluster := crashed(cluster, name, n) }
   }
-  if not optionsOf(cluster.cib).fencing { cluster.cib.nodes[h] := down(node) }
+  if not optionsOf(cluster.cib).fencing { cluster.cib.nodes[h] := asFenced(node) }
   cluster :=
-    if kindOf(node) == "remote" then broken(cluster with { away: cluster.away + { h } }, node.name, onRing(cluster.cib), "start")
+    if kindOf(node) == "remote"
+      then broken(cluster with { away: cluster.away + { h } }, node.name, onRing(cluster.cib), "start")
     else cluster
 }
 
@@ -212,9 +219,11 @@ fn returned(inout cluster: Situation, setup: Site, h: int) {
   let node = cluster.cib.nodes[h]
   cluster.away := cluster.away - { h }
   cluster.defects := { d for d in cluster.defects where d.host != h and d.name != node.name }
-  cluster.cib.nodes[h] := present(
+  cluster.cib.nodes[h] := asOnline(
     node with { promotions: [] },
-    untouched with { transient: lacking(setup.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" }) }
+    emptyHistory with {
+      transient: lacking(setup.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" })
+    }
   )
   if kindOf(node) == "cluster" { recounted(cluster) } else { cleaned(cluster, { node.name }) }
 }
@@ -262,10 +271,10 @@ fn crashed(cluster: Situation, name: text, h: int): Situation = match monitorOf(
     knowing(
       cluster,
       h,
-      ended(
+      withAgentResult(
         sorted(ownAt(cluster, h)),
         job,
-        Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: cluster.cib.now),
+        AgentResult(status: 0, code: if job.expected == 8 then 9 else 1, at: cluster.cib.now),
         false
       )
     )
@@ -286,8 +295,9 @@ fn expiring(cluster: Situation, survey: Survey): set<text> =
 fn cleaned(inout cluster: Situation, names: set<text>) {
   for h in indices(cluster.cib.nodes) {
     for name in names
-      & { f.name for f in ownOf(cluster.cib.nodes[h]).failures } {
-      knowing(cluster, h, forgiven(ownAt(cluster, h), name))
-    }
+      & {
+        f.name
+        for f in nodeHistoryOf(cluster.cib.nodes[h]).failures
+      } { knowing(cluster, h, withFailuresCleared(ownAt(cluster, h), name)) }
   }
 }

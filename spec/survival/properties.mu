@@ -1,6 +1,6 @@
 /// The properties that a cluster should satisfy under any fault. Each kind of `Violation` is one way to break them.
 
-use cluster/steps: Deed
+use cluster/steps: StepCommand
 use policy/unpack/options: optionsOf, unarmed
 use survival/faults: Event, isRepair
 use survival/fencer: Fencer, kills, races
@@ -11,10 +11,10 @@ use survival/survey: Service, Survey
 
 /// How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
 /// it repeats the actions `again`, and meets the defects `failed` each time.
-type Finish = Rests | Waits(unanswered: set<Request>) | Loops(again: list<Deed>, failed: set<Defect>)
+type Finish = Rests | Waits(unanswered: set<Request>) | Loops(again: list<StepCommand>, failed: set<Defect>)
 
 /// A cluster after it has reacted to an event, with the actions that it executed.
-type Scene = { at: Situation, survey: Survey, finish: Finish, done: list<Deed> }
+type Scene = { at: Situation, survey: Survey, finish: Finish, done: list<StepCommand> }
 
 type Violation =
   // A resource is not running, or not promoted.

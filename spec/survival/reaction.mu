@@ -1,9 +1,10 @@
 /// One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
 /// affects it.
 
-use cluster/outcomes: Ending, Job, Own, ended, forgiven, forgotten, isProbe, ownOf, runs, sorted, unwatched
-use cluster/peers: down, present, updated
-use cluster/steps: Deed, Step, stepsIn
+use cluster/outcomes: AgentResult, Job, NodeHistory, withAgentResult, withFailuresCleared, withoutHistory, isProbe,
+  nodeHistoryOf, runs, sorted, withoutMonitor
+use cluster/peers: asFenced, asOnline, withNodeHistory
+use cluster/steps: StepCommand, Step, stepsIn
 use policy/cib: Cib, Promotion
 use policy/scheduler: Transition, schedule
 use policy/unpack/nodes: isSatellite
@@ -24,12 +25,12 @@ type Request = { host: int, on: bool }
 
 /// The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
 /// `failed` the defects that made an operation fail.
-type Round = { at: Situation, done: list<Deed>, unanswered: set<Request>, failed: set<Defect> }
+type Round = { at: Situation, done: list<StepCommand>, unanswered: set<Request>, failed: set<Defect> }
 
 fn planOf(cib: Cib): Plan {
   let transition = schedule(cib)
   let steps = { id: withGuests(transition.work, id, s) for id, s in feasible(transition) }
-  let quiescent = forall _, s in steps: not changes(s.deed)
+  let quiescent = forall _, s in steps: not changes(s.command)
   return Plan(steps: if quiescent then {} else steps, survey: surveyOf(transition.work, quiescent))
 }
 
@@ -51,13 +52,14 @@ fn feasible(transition: Transition): map<int, Step> {
 /// changed to record that.
 fn withGuests(work: Work, id: int, step: Step): Step {
   let action = work.actions[id]
-  return if action.task == Fence and action.pseudo then step with { deed: Releases(host: action.host ?? 0) } else step
+  return
+    if action.task == Fence and action.pseudo then step with { command: ShutDownNode(host: action.host ?? 0) } else step
 }
 
 /// Whether an action changes the state of the cluster.
-fn changes(action: Deed): bool = match action {
-  Passes => false
-  Runs(_, job) => job.task != "notify"
+fn changes(action: StepCommand): bool = match action {
+  PseudoAction => false
+  RunOperation(_, job) => job.task != "notify"
   _ => true
 }
 
@@ -73,8 +75,9 @@ fn carriedOut(given: Situation, plan: Plan, fencer: Fencer): Round {
   var ready = readyIn(left, stuck)
   while ready != {} and result.failed == {} limit 100_000 {
     for id in ready {
-      match left[id].deed {
-        Fences(h, fenceAction) where not confirms(fencer, result.at, h) and (fenceAction != "on" or result.at.silent != {}) => {
+      match left[id].command {
+        FenceNode(h, fenceAction) where not confirms(fencer, result.at, h)
+          and (fenceAction != "on" or result.at.silent != {}) => {
           stuck := stuck + { id }
           result.unanswered := result.unanswered + { Request(host: h, on: fenceAction == "on") }
         }
@@ -96,12 +99,12 @@ fn readyIn(left: map<int, Step>, stuck: set<int>): set<int> {
 }
 
 /// Executes one action, and records its result.
-fn did(inout result: Round, action: Deed, survey: Survey) {
+fn did(inout result: Round, action: StepCommand, survey: Survey) {
   result.done := append(result.done, action)
   let cluster = result.at
   match action {
-    Passes => ignore "there is nothing to do"
-    Runs(h, job) => {
+    PseudoAction => ignore "there is nothing to do"
+    RunOperation(h, job) => {
       let defect = Defect(name: job.name, host: h, task: taskOf(job))
       let known = recorded(ownAt(cluster, h), job with { task: defect.task })
       if defect in cluster.defects {
@@ -111,11 +114,15 @@ fn did(inout result: Round, action: Deed, survey: Survey) {
         result.at := succeeded(cluster, h, known, survey)
       }
     }
-    Ends(h, job) => result.at := knowing(cluster, h, unwatched(sorted(ownAt(cluster, h)), recorded(ownAt(cluster, h), job)))
-    Forgives(h, name) => result.at := knowing(cluster, h, forgiven(ownAt(cluster, h), name))
-    Forgets(h, name) => result.at := knowing(cluster, h, forgotten(ownAt(cluster, h), name))
-    Fences(h, fenceAction) => result.at := if fenceAction == "on" then admitted(cluster, h) else gone(cluster, h)
-    Releases(h) => result.at := gone(cluster, h)
+    CancelOperation(h, job) => result.at := knowing(
+      cluster,
+      h,
+      withoutMonitor(sorted(ownAt(cluster, h)), recorded(ownAt(cluster, h), job))
+    )
+    ClearFailCount(h, name) => result.at := knowing(cluster, h, withFailuresCleared(ownAt(cluster, h), name))
+    DeleteHistory(h, name) => result.at := knowing(cluster, h, withoutHistory(ownAt(cluster, h), name))
+    FenceNode(h, fenceAction) => result.at := if fenceAction == "on" then admitted(cluster, h) else gone(cluster, h)
+    ShutDownNode(h) => result.at := gone(cluster, h)
   }
 }
 
@@ -123,14 +130,14 @@ fn did(inout result: Round, action: Deed, survey: Survey) {
 fn taskOf(job: Job): text = if job.task == "migrate_from" or job.task == "reload-agent" then "start" else job.task
 
 /// The instances that were stopped or demoted. A live migration does not count as an interruption.
-fn interrupted(done: list<Deed>): set<Copy> {
+fn interrupted(done: list<StepCommand>): set<Copy> {
   var stoppedOrDemoted: set<Copy> = {}
   var migrated: set<Copy> = {}
   for action in done {
     match action {
-      Runs(h, job) where job.task == "stop" or job.task == "demote" => stoppedOrDemoted :=
+      RunOperation(h, job) where job.task == "stop" or job.task == "demote" => stoppedOrDemoted :=
         stoppedOrDemoted + { Copy(name: job.name, host: h) }
-      Runs(h, job) where job.task == "migrate_to" => migrated := migrated + { Copy(name: job.name, host: h) }
+      RunOperation(h, job) where job.task == "migrate_to" => migrated := migrated + { Copy(name: job.name, host: h) }
       _ => ignore "the action interrupts no resource"
     }
   }
@@ -139,17 +146,18 @@ fn interrupted(done: list<Deed>): set<Copy> {
 
 // ------------------------------------------------------------------ the operation history of nodes
 
-fn ownAt(cluster: Situation, h: int): Own = ownOf(cluster.cib.nodes[h])
+fn ownAt(cluster: Situation, h: int): NodeHistory = nodeHistoryOf(cluster.cib.nodes[h])
 
 /// Replaces a node's operation history. A remote or guest node is also marked as online.
-fn knowing(inout cluster: Situation, h: int, history: Own) {
+fn knowing(inout cluster: Situation, h: int, history: NodeHistory) {
   let node = cluster.cib.nodes[h]
-  cluster.cib.nodes[h] := if kindOf(node) == "cluster" or isSatellite(node) then updated(node, history) else present(node, history)
+  cluster.cib.nodes[h] :=
+    if kindOf(node) == "cluster" or isSatellite(node) then withNodeHistory(node, history) else asOnline(node, history)
 }
 
 /// Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
 /// anonymous clones too.
-fn recorded(history: Own, job: Job): Job {
+fn recorded(history: NodeHistory, job: Job): Job {
   if job.number != None { return job }
   let mine = [h for h in history.histories where h.name == job.name]
   return match first([h for h in mine where runs(h.outcomes)] + mine) {
@@ -161,7 +169,7 @@ fn recorded(history: Own, job: Job): Job {
 /// Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
 fn gone(inout cluster: Situation, h: int) {
   cluster.defects := { d for d in cluster.defects where d.host != h }
-  let node = flagged(down(cluster.cib.nodes[h]), "#node-unfenced", false) with { promotions: [] }
+  let node = flagged(asFenced(cluster.cib.nodes[h]), "#node-unfenced", false) with { promotions: [] }
   if kindOf(node) == "cluster" or isSatellite(node) {
     cluster.cib.nodes[h] := node
     cluster.away := cluster.away + { h }
@@ -181,8 +189,8 @@ fn succeeded(given: Situation, h: int, job: Job, survey: Survey): Situation {
   let found =
     isProbe(job)
       and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.outcomes)
-  let ending = Ending(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
-  let cluster = knowing(given, h, ended(sorted(history), job, ending, true))
+  let ending = AgentResult(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
+  let cluster = knowing(given, h, withAgentResult(sorted(history), job, ending, true))
   if job.task == "stop" { return withdrawn(cluster, h, job) }
   if job.task != "start" { return cluster }
   if job.type == "remote" { return connected(cluster, job.name) }
@@ -197,7 +205,7 @@ fn connected(inout cluster: Situation, name: text) {
   for h in indices(cluster.cib.nodes) {
     let node = cluster.cib.nodes[h]
     if node.name == name {
-      cluster.cib.nodes[h] := flagged(present(node, ownOf(node)), "#fenced", false)
+      cluster.cib.nodes[h] := flagged(asOnline(node, nodeHistoryOf(node)), "#fenced", false)
     }
   }
 }
@@ -234,9 +242,18 @@ fn wishing(inout cluster: Situation, h: int, job: Job) {
 /// attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
 fn broke(cluster: Situation, h: int, job: Job, survey: Survey): Situation {
   let fatal = job.task == "stop" or truth(merged(cluster.cib.settings, nobody), "start-failure-is-fatal", true)
-  let history = ended(sorted(ownAt(cluster, h)), job, Ending(status: 0, code: 1, at: cluster.cib.now), fatal)
-  return knowing(cluster, h, if fatal then history else withCount(history, job.name, max(1, survey.services[job.name].threshold)))
+  let history = withAgentResult(
+    sorted(ownAt(cluster, h)),
+    job,
+    AgentResult(status: 0, code: 1, at: cluster.cib.now),
+    fatal
+  )
+  return knowing(
+    cluster,
+    h,
+    if fatal then history else withCount(history, job.name, max(1, survey.services[job.name].threshold))
+  )
 }
 
-fn withCount(history: Own, name: text, count: int): Own =
+fn withCount(history: NodeHistory, name: text, count: int): NodeHistory =
   history with { failures: [if f.name == name then f with { count: count } else f for f in history.failures] }

@@ -1,5 +1,5 @@
-import type { Run } from '../../../gen/cluster/controller.ts'
 import type { Shoot, Survey } from '../../../gen/cluster/fencer.ts'
+import type { Run } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { NodeStep } from '../../../src/core/stack.ts'

@@ -20,8 +20,8 @@ import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { Assignment, AttributeUpdate, AttributeValue } from '../../cluster/attribute-values.ts'
 import { type UpdateAttribute, UpdateAttributeShape } from '../../cluster/attributes.ts'
-import { type Announced, AnnouncedShape, type Cluster, type Run, RunShape } from '../../cluster/controller.ts'
-import { raised } from '../../cluster/outcomes.ts'
+import { type Announced, AnnouncedShape, type Cluster, type Run, RunShape } from '../../cluster/messages.ts'
+import { valueOne } from '../../cluster/outcomes.ts'
 import {
   type PromotedByScore,
   PromotedByScoreShape,
@@ -37,10 +37,10 @@ import type { NodeEntry, Promotion } from '../../policy/cib.ts'
 const file = 'spec/cluster/models/attributes.mu'
 const { int } = partialOps(file)
 
-/** spec/cluster/models/attributes.mu:17 */
+/** spec/cluster/models/attributes.mu:19 */
 export type SetScore = Rec & { readonly kind: 'SetScore'; readonly node: NodeId }
 
-/** spec/cluster/models/attributes.mu:18 */
+/** spec/cluster/models/attributes.mu:20 */
 export type SetPing = Rec & { readonly kind: 'SetPing'; readonly private: boolean }
 
 export const SetScoreShape: RecordShape = {
@@ -65,7 +65,7 @@ const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
-/** spec/cluster/models/attributes.mu:20 */
+/** spec/cluster/models/attributes.mu:22 */
 export function unscored(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -74,9 +74,9 @@ export function unscored(given2: Cluster): Cluster {
   })
 }
 
-/** spec/cluster/models/attributes.mu:23 */
+/** spec/cluster/models/attributes.mu:25 */
 export function one(): AttributeValue {
-  return AttributeValue$({ exact: '1', parsed: raised, promotion: null, health: false })
+  return AttributeValue$({ exact: '1', parsed: valueOne, promotion: null, health: false })
 }
 
 export interface AttributeCallsConfig {
@@ -126,12 +126,12 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/attributes.mu:45 */
+/** spec/cluster/models/attributes.mu:47 */
 function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
   score(x, node)
 }
 
-/** spec/cluster/models/attributes.mu:46 */
+/** spec/cluster/models/attributes.mu:48 */
 function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
   const { self } = x
   update(
@@ -146,7 +146,7 @@ function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void 
   )
 }
 
-/** spec/cluster/models/attributes.mu:49 */
+/** spec/cluster/models/attributes.mu:51 */
 function onRun(x: AttributeCallsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === 'promote')) {
@@ -163,7 +163,7 @@ function onRun(x: AttributeCallsWork, { job }: Run): void {
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:55 */
+/** spec/cluster/models/attributes.mu:57 */
 function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   const { state } = x
   if (!x.asked(6, msg.kind === 'Fenced')) return x.refuse(6) // the input does not report a fenced node
@@ -174,14 +174,14 @@ function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:36 */
+/** spec/cluster/models/attributes.mu:38 */
 function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
   const { state } = x
-  state.calls = x.wrote(0, int(state.calls + 1, '37:14'))
+  state.calls = x.wrote(0, int(state.calls + 1, '39:14'))
   x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
 }
 
-/** spec/cluster/models/attributes.mu:40 */
+/** spec/cluster/models/attributes.mu:42 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
   const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
@@ -208,15 +208,15 @@ const settings: Settings<AttributeCallsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'calls := calls + 1', field: 'calls' },
-  /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
-  /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "start" and config.atStart' },
-  /* 3 */ { kind: 'when', file, line: 52, column: 10, text: 'job.notifies is Some(key) and key.moment == "post"', reason: 'the operation is not a post-notification' },
-  /* 4 */ { kind: 'when', file, line: 52, column: 40, text: 'key.moment == "post"', reason: 'the operation is not a post-notification' },
-  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'notified := true', field: 'notified' },
-  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 7 */ { kind: 'when', file, line: 56, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 8 */ { kind: 'assign', file, line: 57, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+  /* 0 */ { kind: 'assign', file, line: 39, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'if', file, line: 52, column: 8, text: 'job.task == "promote"' },
+  /* 2 */ { kind: 'if', file, line: 53, column: 8, text: 'job.task == "start" and config.atStart' },
+  /* 3 */ { kind: 'when', file, line: 54, column: 10, text: 'job.notifies is Some(key) and key.moment == "post"', reason: 'the operation is not a post-notification' },
+  /* 4 */ { kind: 'when', file, line: 54, column: 40, text: 'key.moment == "post"', reason: 'the operation is not a post-notification' },
+  /* 5 */ { kind: 'assign', file, line: 55, column: 5, text: 'notified := true', field: 'notified' },
+  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 7 */ { kind: 'when', file, line: 58, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 8 */ { kind: 'assign', file, line: 59, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
 const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
@@ -230,7 +230,7 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
   draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
 }
 
-/** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:26) */
+/** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:28) */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
   hears: SetScore | SetPing | Run | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
@@ -239,7 +239,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: 'c55eb82b704c2d2e2605bf541e584aaf7da75d7975ac3852f4cf7cfbf47d0834',
+  hash: 'ede5186aa5db71fd398d662c9743491f69e7f0f7cab5c277aa6846c824e284af',
   config: settings.fields,
   phases: [],
   state: rules.state,

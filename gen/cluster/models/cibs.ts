@@ -4,7 +4,7 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import { alter, append, concat, emptyMap, keepPairs, take } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker, mapOf } from '../../../src/core/value.ts'
-import type { Cluster } from '../../cluster/controller.ts'
+import type { Cluster } from '../../cluster/messages.ts'
 import type {
   Cib,
   Constraint,

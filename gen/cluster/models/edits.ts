@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import type { Content, Edit, Remark } from '../../cluster/edits.ts'
 import {
   type Answer,
   AnswerShape,
@@ -30,8 +31,7 @@ import {
   ServingShape,
   type Synchronized,
   SynchronizedShape,
-} from '../../cluster/controller.ts'
-import type { Content, Edit, Remark } from '../../cluster/edits.ts'
+} from '../../cluster/messages.ts'
 import { bare } from '../../cluster/models/cibs.ts'
 import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'fcc2a70617e534e880084ba345c4857d391fe9c342f096a3808da6322236fc9e',
+  hash: '9a5f8c63da2fe295c23fdd8ae46a0f0598fb3e7b568d8ed85ae3258efe71d3e3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -30,6 +30,8 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
 import {
   type Announced,
   AnnouncedShape,
@@ -41,10 +43,7 @@ import {
   ObeyShape,
   type Planned,
   PlannedShape,
-  type Released,
-  ReleasedShape,
-} from '../../cluster/controller.ts'
-import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
+} from '../../cluster/messages.ts'
 import { type Role, RoleShape, activated, deactivated, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
 import { type Work_, topOf } from '../../policy/state.ts'
@@ -63,13 +62,13 @@ const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:13)
+ * (spec/cluster/models/evidence.mu:14)
  */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '16:20')
-    const top = itemAt(work.resources, topOf(work, r), '17:15')
+    const resource = itemAt(work.resources, r, '17:20')
+    const top = itemAt(work.resources, topOf(work, r), '18:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -134,15 +133,15 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:39 */
+/** spec/cluster/models/evidence.mu:40 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(1, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(2, valueAt(state.limits, node, '41:15'))
+  state.latest = x.wrote(2, valueAt(state.limits, node, '42:15'))
   state.fences = x.wrote(3, transition.work.options.startupFencing)
 }
 
-/** spec/cluster/models/evidence.mu:44 */
+/** spec/cluster/models/evidence.mu:45 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
@@ -157,11 +156,11 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
     if (!x.asked(9, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(9)
-    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '56:46')))
+    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '57:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:59 */
+/** spec/cluster/models/evidence.mu:60 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -172,7 +171,7 @@ function onFencingOver(
   }
 }
 
-/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:63) */
+/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:64) */
 function onAnnounced(x: RecordedActivityWork, { word: msg }: Announced, node: NodeId): void {
   if (!x.asked(12, msg.kind === 'Fenced')) return x.refuse(12) // the input does not report a fenced node
   if (msg.kind === 'Fenced') {
@@ -182,7 +181,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg }: Announced, node: No
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:67 */
+/** spec/cluster/models/evidence.mu:68 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
@@ -193,7 +192,7 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:72)
+ * (spec/cluster/models/evidence.mu:73)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -202,7 +201,7 @@ function onCrash(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:37 */
+/** spec/cluster/models/evidence.mu:38 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
@@ -215,22 +214,22 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 37, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 40, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 2 */ { kind: 'assign', file, line: 41, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 42, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
-  /* 5 */ { kind: 'if', file, line: 49, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
-  /* 6 */ { kind: 'assign', file, line: 50, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 51, column: 15, text: 'ending.code in { 0, 8 }' },
-  /* 8 */ { kind: 'assign', file, line: 52, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 9 */ { kind: 'when', file, line: 54, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 10 */ { kind: 'assert', file, line: 56, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 11 */ { kind: 'if', file, line: 60, column: 8, text: 'done and action != "on"' },
-  /* 12 */ { kind: 'when', file, line: 64, column: 10, text: 'msg is Fenced(target, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 13 */ { kind: 'when', file, line: 64, column: 45, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 14 */ { kind: 'when', file, line: 68, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 15 */ { kind: 'if', file, line: 73, column: 8, text: 'not fences' },
+  /* 0 */ { kind: 'assign', file, line: 38, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 2 */ { kind: 'assign', file, line: 42, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 43, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 4 */ { kind: 'when', file, line: 46, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
+  /* 5 */ { kind: 'if', file, line: 50, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
+  /* 6 */ { kind: 'assign', file, line: 51, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 52, column: 15, text: 'ending.code in { 0, 8 }' },
+  /* 8 */ { kind: 'assign', file, line: 53, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 9 */ { kind: 'when', file, line: 55, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 10 */ { kind: 'assert', file, line: 57, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 11 */ { kind: 'if', file, line: 61, column: 8, text: 'done and action != "on"' },
+  /* 12 */ { kind: 'when', file, line: 65, column: 10, text: 'msg is Fenced(target, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 13 */ { kind: 'when', file, line: 65, column: 45, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 14 */ { kind: 'when', file, line: 69, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 15 */ { kind: 'if', file, line: 74, column: 8, text: 'not fences' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -255,13 +254,13 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:29)
+ * (spec/cluster/models/evidence.mu:30)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: '555e0bdffe0a0f176b1b1c83dbcc175745c8264f2b21923115d7c6eb675ba30c',
+  hash: 'd0b800197204b23af03e09820ee34cfb3f181d85dc5853134cdf4a6eb4df5c4a',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -334,13 +333,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:85 */
+/** spec/cluster/models/evidence.mu:86 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:88 */
+/** spec/cluster/models/evidence.mu:89 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -348,7 +347,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:91 */
+/** spec/cluster/models/evidence.mu:92 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -361,27 +360,27 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:95 */
+/** spec/cluster/models/evidence.mu:96 */
 function onFirstCib(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:96 */
+/** spec/cluster/models/evidence.mu:97 */
 function onRemoteStarted(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:101 */
+/** spec/cluster/models/evidence.mu:102 */
 function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     8,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '102:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '103:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:104 */
+/** spec/cluster/models/evidence.mu:105 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -391,13 +390,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:107 */
+/** spec/cluster/models/evidence.mu:108 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:97 */
+/** spec/cluster/models/evidence.mu:98 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -411,17 +410,17 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 98, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 99, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 86, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 89, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 89, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 92, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 92, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 93, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assert', file, line: 102, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 9 */ { kind: 'assert', file, line: 105, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 10 */ { kind: 'assert', file, line: 107, column: 44, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 99, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 100, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 87, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 90, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 90, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 93, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 93, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 94, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assert', file, line: 103, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 9 */ { kind: 'assert', file, line: 106, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 10 */ { kind: 'assert', file, line: 108, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -437,13 +436,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:78)
+ * (spec/cluster/models/evidence.mu:79)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: 'b22b07805bfe5bda6859a3d24a08a00440099b2c0e0b1c03ed1345a4af884d34',
+  hash: '8bafdc7e9fb7c86060b43b758400b6054094a45e44fd22fdee6f7ac3b8a07b66',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

@@ -17,11 +17,11 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape } from '../../cluster/controller.ts'
 import { type DateEvent, DateEventShape, type EventDated, EventDatedShape } from '../../cluster/fence-history.ts'
 import type { Call } from '../../cluster/fence-levels.ts'
 import { type FencingFailed, FencingFailedShape } from '../../cluster/fence-scheduler.ts'
 import { type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
+import { type Announce, AnnounceShape, type Announced, AnnouncedShape } from '../../cluster/messages.ts'
 import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 
@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'f12ea08a14838aa26b00175d6e16f5cb87967b734e8afdcb2c8df0640be6eec6',
+  hash: 'd2f64c3de2eb1fe45a75640a605f7ae85c19366ac9e8a6ddfde08eaf8b47d42b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -35,7 +35,7 @@ import {
   type Surveyed,
   SurveyedShape,
 } from '../../cluster/fencer.ts'
-import { working } from '../../cluster/models/world.ts'
+import { working } from '../../cluster/models/abstract-ring.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
@@ -48,26 +48,26 @@ const file = 'spec/cluster/models/fencer.mu'
 
 /**
  * Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
- * (spec/cluster/models/fencer.mu:11)
+ * (spec/cluster/models/fencer.mu:12)
  */
 export type Flap = Rec & { readonly kind: 'Flap' }
 
-/** spec/cluster/models/fencer.mu:12 */
+/** spec/cluster/models/fencer.mu:13 */
 export type Refuse = Rec & { readonly kind: 'Refuse' }
 
-/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:103) */
+/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:104) */
 export type SwitchSupply = Rec & { readonly kind: 'SwitchSupply'; readonly device: string; readonly action: string }
 
-/** spec/cluster/models/fencer.mu:104 */
+/** spec/cluster/models/fencer.mu:105 */
 export type SupplySwitched = Rec & { readonly kind: 'SupplySwitched'; readonly device: string }
 
 /**
  * Environment inputs. `TakeTurn`: this fencer gets its turn. `Merge`: a new ring that includes the target makes its attempt void.
- * (spec/cluster/models/fencer.mu:123)
+ * (spec/cluster/models/fencer.mu:124)
  */
 export type TakeTurn = Rec & { readonly kind: 'TakeTurn' }
 
-/** spec/cluster/models/fencer.mu:124 */
+/** spec/cluster/models/fencer.mu:125 */
 export type Merge = Rec & { readonly kind: 'Merge' }
 
 export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
@@ -171,12 +171,12 @@ function reactOfSwitches(name: string): Reaction<SwitchesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:28 */
+/** spec/cluster/models/fencer.mu:29 */
 function onStart(x: SwitchesWork): void {
   install(x)
 }
 
-/** spec/cluster/models/fencer.mu:29 */
+/** spec/cluster/models/fencer.mu:30 */
 function onFlap(x: SwitchesWork): void {
   const { state } = x
   const restarted = state.dead
@@ -190,7 +190,7 @@ function onFlap(x: SwitchesWork): void {
   }
 }
 
-/** spec/cluster/models/fencer.mu:48 */
+/** spec/cluster/models/fencer.mu:49 */
 function onSurvey(x: SwitchesWork, { node }: Survey): void {
   const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
   const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
@@ -204,7 +204,7 @@ function onSurvey(x: SwitchesWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:57 */
+/** spec/cluster/models/fencer.mu:58 */
 function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   const { state } = x
   state.called = x.wrote(6, device)
@@ -212,13 +212,13 @@ function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   x.arm(acts(action), 1000)
 }
 
-/** spec/cluster/models/fencer.mu:62 */
+/** spec/cluster/models/fencer.mu:63 */
 function onRefuse(x: SwitchesWork): void {
   const { state } = x
   state.worked = x.wrote(8, false)
 }
 
-/** spec/cluster/models/fencer.mu:63 */
+/** spec/cluster/models/fencer.mu:64 */
 function onActs(x: SwitchesWork, { action }: Acts): void {
   const { state } = x
   if (x.asked(9, state.worked)) {
@@ -236,19 +236,19 @@ function onActs(x: SwitchesWork, { action }: Acts): void {
   x.arm(answers, 1000)
 }
 
-/** spec/cluster/models/fencer.mu:70 */
+/** spec/cluster/models/fencer.mu:71 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
   x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
 }
 
-/** spec/cluster/models/fencer.mu:71 */
+/** spec/cluster/models/fencer.mu:72 */
 function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
   const { state } = x
   state.believed = x.wrote(12, done2)
 }
 
-/** spec/cluster/models/fencer.mu:39 */
+/** spec/cluster/models/fencer.mu:40 */
 function install(x: SwitchesWork): void {
   const { self, state } = x
   x.emit(Regular$({
@@ -279,19 +279,19 @@ const settingsOfSwitches: Settings<SwitchesConfig> = {
 }
 
 const sitesOfSwitches: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'away' },
-  /* 1 */ { kind: 'assign', file, line: 32, column: 5, text: 'away := not away', field: 'away' },
-  /* 2 */ { kind: 'assign', file, line: 33, column: 5, text: 'dead := dead and away', field: 'dead' },
-  /* 3 */ { kind: 'assign', file, line: 34, column: 5, text: 'believed := false', field: 'believed' },
-  /* 4 */ { kind: 'assign', file, line: 35, column: 5, text: 'off := {}', field: 'off' },
-  /* 5 */ { kind: 'if', file, line: 37, column: 8, text: 'not away' },
-  /* 6 */ { kind: 'assign', file, line: 58, column: 5, text: 'called := device', field: 'called' },
-  /* 7 */ { kind: 'assign', file, line: 59, column: 5, text: 'worked := true', field: 'worked' },
-  /* 8 */ { kind: 'assign', file, line: 62, column: 15, text: 'worked := false', field: 'worked' },
-  /* 9 */ { kind: 'if', file, line: 64, column: 8, text: 'worked' },
-  /* 10 */ { kind: 'assign', file, line: 65, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
-  /* 11 */ { kind: 'assign', file, line: 66, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
-  /* 12 */ { kind: 'assign', file, line: 71, column: 26, text: 'believed := done', field: 'believed' },
+  /* 0 */ { kind: 'if', file, line: 42, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 34, column: 5, text: 'dead := dead and away', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 35, column: 5, text: 'believed := false', field: 'believed' },
+  /* 4 */ { kind: 'assign', file, line: 36, column: 5, text: 'off := {}', field: 'off' },
+  /* 5 */ { kind: 'if', file, line: 38, column: 8, text: 'not away' },
+  /* 6 */ { kind: 'assign', file, line: 59, column: 5, text: 'called := device', field: 'called' },
+  /* 7 */ { kind: 'assign', file, line: 60, column: 5, text: 'worked := true', field: 'worked' },
+  /* 8 */ { kind: 'assign', file, line: 63, column: 15, text: 'worked := false', field: 'worked' },
+  /* 9 */ { kind: 'if', file, line: 65, column: 8, text: 'worked' },
+  /* 10 */ { kind: 'assign', file, line: 66, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 11 */ { kind: 'assign', file, line: 67, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 12 */ { kind: 'assign', file, line: 72, column: 26, text: 'believed := done', field: 'believed' },
 ]
 
 const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
@@ -308,7 +308,7 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
   draft: (before, write) => produce<SwitchesState, Open<SwitchesState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:14 */
+/** spec/cluster/models/fencer.mu:15 */
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
   hears: Flap | Survey | Shoot | Refuse | FencingOver,
   emits: Regular | FencingWanted | Rejoined | Surveyed | Shot,
@@ -317,7 +317,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   kind: 'machine',
   name: 'Switches',
   module: 'cluster/models/fencer',
-  hash: '59adce74a6aee4367bead8ede039c066ba3de0df2d88bfb5c6efc7fd3edf4a5f',
+  hash: '24678b3345c3f7e963daa6a7840b7d15ac94cc45cbebfe77dcd46f3cabd8dfe4',
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
@@ -373,7 +373,7 @@ function reactOfLevels(name: string): Reaction<LevelsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:80 */
+/** spec/cluster/models/fencer.mu:81 */
 function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
@@ -381,7 +381,7 @@ function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/fencer.mu:83 */
+/** spec/cluster/models/fencer.mu:84 */
 function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
@@ -394,9 +394,9 @@ const settingsOfLevels: Settings<LevelsConfig> = {
 }
 
 const sitesOfLevels: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 81, column: 8, text: 'device == "board"' },
-  /* 1 */ { kind: 'assign', file, line: 81, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
-  /* 2 */ { kind: 'assert', file, line: 83, column: 50, text: 'device == "board" or boardFailed' },
+  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 82, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 84, column: 59, text: 'device == "board" or boardFailed' },
 ]
 
 const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
@@ -408,12 +408,12 @@ const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
   draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:76 */
+/** spec/cluster/models/fencer.mu:77 */
 export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'cluster/models/fencer',
-  hash: '6e5a814204a24e089a9806c7fbb86229599a2132139e4b90af7fb670ec24b61e',
+  hash: '08edbf51e47537a626a3e218b5852de0a97d0d55a54a07418536a5be939ea63e',
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,
@@ -465,7 +465,7 @@ function reactOfSupplies(name: string): Reaction<SuppliesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:111 */
+/** spec/cluster/models/fencer.mu:112 */
 function onSwitchSupply(x: SuppliesWork, { device, action }: SwitchSupply, peer: NodeId): void {
   const { self, state } = x
   state.unpowered = x.wrote(
@@ -489,8 +489,8 @@ const settingsOfSupplies: Settings<SuppliesConfig> = {
 }
 
 const sitesOfSupplies: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 112, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
-  /* 1 */ { kind: 'if', file, line: 113, column: 8, text: 'unpowered == { "left", "right" }' },
+  /* 0 */ { kind: 'assign', file, line: 113, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
+  /* 1 */ { kind: 'if', file, line: 114, column: 8, text: 'unpowered == { "left", "right" }' },
 ]
 
 const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
@@ -502,7 +502,7 @@ const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
   draft: (before, write) => produce<SuppliesState, Open<SuppliesState>>(before, write),
 }
 
-/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:107) */
+/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:108) */
 export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   hears: never,
   emits: PoweredOff | PoweredOn,
@@ -511,7 +511,7 @@ export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   kind: 'machine',
   name: 'Supplies',
   module: 'cluster/models/fencer',
-  hash: '08bac920c0178541d922751d39fc0e3b60f5bc5039f6930e1edd0a3339ecc11c',
+  hash: 'f857f1a609cad645b4d0c2bf9ca3501850796bf3f2006a86d0aadcf0bd737f2b',
   config: settingsOfSupplies.fields,
   phases: [],
   state: rulesOfSupplies.state,
@@ -564,7 +564,7 @@ function reactOfSupplyClient(name: string): Reaction<SupplyClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:127 */
+/** spec/cluster/models/fencer.mu:128 */
 function onTakeTurn(x: SupplyClientWork): void {
   const request = Request$({
     name: 'c',
@@ -577,12 +577,12 @@ function onTakeTurn(x: SupplyClientWork): void {
   x.emit(FencingWanted$({ kind: 'FencingWanted', node: 3, request }))
 }
 
-/** spec/cluster/models/fencer.mu:131 */
+/** spec/cluster/models/fencer.mu:132 */
 function onMerge(x: SupplyClientWork): void {
   x.emit(Regular$({ kind: 'Regular', ring: Ring$({ rep: 1, seq: 1 }), members: setOf<NodeId>([1, 2, 3]) }))
 }
 
-/** spec/cluster/models/fencer.mu:132 */
+/** spec/cluster/models/fencer.mu:133 */
 function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   const level = Level$({ index: 1, selector: 'c', byName: true, devices: List.of<string>('left', 'right') })
   x.emit(Surveyed$({
@@ -595,12 +595,12 @@ function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:136 */
+/** spec/cluster/models/fencer.mu:140 */
 function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): void {
   x.send(SwitchSupply$({ kind: 'SwitchSupply', device, action }), 3)
 }
 
-/** spec/cluster/models/fencer.mu:137 */
+/** spec/cluster/models/fencer.mu:141 */
 function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
   x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true }))
 }
@@ -620,7 +620,7 @@ const rulesOfSupplyClient: Rules<SupplyClientConfig, SupplyClientState> = {
   draft: (before, write) => produce<SupplyClientState, Open<SupplyClientState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:126 */
+/** spec/cluster/models/fencer.mu:127 */
 export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   hears: TakeTurn | Merge | Survey | Shoot,
   emits: FencingWanted | Regular | Surveyed | Shot,
@@ -629,7 +629,7 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   kind: 'machine',
   name: 'SupplyClient',
   module: 'cluster/models/fencer',
-  hash: 'a4b99b46c6b1ea7610ac03b169b92080c0d637ea6cd36d1ddd8fa418221fe6d0',
+  hash: '7ded1868d6ab592931c5ff5081f648ae48792cb289d2f572bb8cc14cd177f3ef',
   config: settingsOfSupplyClient.fields,
   phases: [],
   state: rulesOfSupplyClient.state,

@@ -23,7 +23,7 @@ import {
   AnnouncedShape,
   type CibWord,
   type Place,
-} from '../../cluster/controller.ts'
+} from '../../cluster/messages.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /** Fragmented controller messages, with interrupted membership changes. */
@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '5c649b1b8d7648f501621369e3120c085a0a475514acfe20967c16eb0137b785',
+  hash: '5bcf02ef1ec959c830d6b1910f80706dda58d034570718fdaea95dc05e2f3a38',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -26,7 +26,7 @@ import {
   PlannedShape,
   type Run,
   RunShape,
-} from '../../cluster/controller.ts'
+} from '../../cluster/messages.ts'
 import { set, sized, trial, value } from '../../cluster/models/cibs.ts'
 import { type Fail, FailShape } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
@@ -41,10 +41,10 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/migration.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/** spec/cluster/models/migration.mu:13 */
+/** spec/cluster/models/migration.mu:15 */
 export type GuestCall = Rec & { readonly kind: 'GuestCall'; readonly job: Job; readonly target: NodeId }
 
-/** spec/cluster/models/migration.mu:14 */
+/** spec/cluster/models/migration.mu:16 */
 export type GuestResult = Rec & { readonly kind: 'GuestResult'; readonly job: Job; readonly code: number }
 
 export const GuestCallShape: RecordShape = {
@@ -67,7 +67,7 @@ const GuestCall$ = maker<GuestCall>('kind', 'job', 'target')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/migration.mu:16 */
+/** spec/cluster/models/migration.mu:18 */
 export function migrating(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -76,7 +76,7 @@ export function migrating(given2: Cluster): Cluster {
   })
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:146) */
+/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:150) */
 export function withNewAgent(given2: Cluster): Cluster {
   let cluster: Cluster = given2
   cluster = alter(cluster, {
@@ -84,8 +84,8 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '148:3'), { type: 'Other' }),
-        '148:3',
+        alter(itemAt(cluster.cib.resources, 0, '152:3'), { type: 'Other' }),
+        '152:3',
       ),
     }),
   })
@@ -94,13 +94,13 @@ export function withNewAgent(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '149:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '153:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '149:91').permanent,
+            itemAt(given2.cib.nodes, 0, '153:91').permanent,
           ),
         }),
-        '149:3',
+        '153:3',
       ),
     }),
   })
@@ -109,11 +109,11 @@ export function withNewAgent(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:166)
+ * scheduler reads first. (spec/cluster/models/migration.mu:170)
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '168:15')
+  const guest = itemAt(cib.resources, 0, '172:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -178,26 +178,26 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:29 */
+/** spec/cluster/models/migration.mu:31 */
 function onFail(x: HypervisorsWork): void {
   const { state } = x
   state.failing = x.wrote(0, true)
 }
 
-/** spec/cluster/models/migration.mu:30 */
+/** spec/cluster/models/migration.mu:32 */
 function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
   const { state } = x
   state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
   state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:34 */
+/** spec/cluster/models/migration.mu:36 */
 function onPoweredOn(x: HypervisorsWork, { machine }: PoweredOn): void {
   const { state } = x
   state.unpowered = x.wrote(3, without(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:35 */
+/** spec/cluster/models/migration.mu:37 */
 function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeId): void {
   const { state } = x
   if (!x.asked(4, !has(state.unpowered, peer))) return x.refuse(4) // it has no power
@@ -206,7 +206,7 @@ function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeI
   if (it === 'start') {
     state.overlooked = x.wrote(5, size(state.guests) !== 0)
     state.guests = x.wrote(6, union(state.guests, setOf<NodeId>([peer])))
-    state.starts = x.wrote(7, int(state.starts + 1, '42:19'))
+    state.starts = x.wrote(7, int(state.starts + 1, '44:19'))
   } else if (it === 'stop') {
     state.guests = x.wrote(8, without(state.guests, setOf<NodeId>([peer])))
   } else if (it === 'migrate_to') {
@@ -232,19 +232,19 @@ const settingsOfHypervisors: Settings<HypervisorsConfig> = {
 }
 
 const sitesOfHypervisors: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 29, column: 13, text: 'failing := true', field: 'failing' },
-  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
-  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'assign', file, line: 34, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
-  /* 4 */ { kind: 'when', file, line: 36, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 5 */ { kind: 'assign', file, line: 40, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 6 */ { kind: 'assign', file, line: 41, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 7 */ { kind: 'assign', file, line: 42, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 8 */ { kind: 'assign', file, line: 44, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 9 */ { kind: 'if', file, line: 45, column: 26, text: 'peer in guests and target not in unpowered' },
-  /* 10 */ { kind: 'assign', file, line: 46, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 11 */ { kind: 'if', file, line: 52, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
-  /* 12 */ { kind: 'assign', file, line: 53, column: 7, text: 'failing := false', field: 'failing' },
+  /* 0 */ { kind: 'assign', file, line: 31, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 34, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'assign', file, line: 36, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
+  /* 4 */ { kind: 'when', file, line: 38, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 5 */ { kind: 'assign', file, line: 42, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 6 */ { kind: 'assign', file, line: 43, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 7 */ { kind: 'assign', file, line: 44, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 8 */ { kind: 'assign', file, line: 46, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 9 */ { kind: 'if', file, line: 47, column: 26, text: 'peer in guests and target not in unpowered' },
+  /* 10 */ { kind: 'assign', file, line: 48, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 11 */ { kind: 'if', file, line: 54, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
+  /* 12 */ { kind: 'assign', file, line: 55, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -262,7 +262,7 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 
 /**
  * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure.
- * (spec/cluster/models/migration.mu:20)
+ * (spec/cluster/models/migration.mu:22)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   hears: Fail | PoweredOff | PoweredOn,
@@ -272,7 +272,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: 'a937e21d0b487e419fe7e4a39f1374cc51cc52296f8a5e07e8d41163d905abcf',
+  hash: '32c7de64b0ea354c2eafea03c458cff1651e3c59c89145642b9b74d8e6b23f25',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -332,7 +332,7 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:69 */
+/** spec/cluster/models/migration.mu:71 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
   const assigned = setOf<number | null>(
@@ -344,7 +344,7 @@ function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   )
 }
 
-/** spec/cluster/models/migration.mu:73 */
+/** spec/cluster/models/migration.mu:75 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
   const { config, self } = x
   if (x.asked(1, job.task === 'migrate_to')) {
@@ -354,13 +354,13 @@ function onRun(x: GuestAgentWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/migration.mu:80 */
+/** spec/cluster/models/migration.mu:82 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
   x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target }), config.room)
 }
 
-/** spec/cluster/models/migration.mu:81 */
+/** spec/cluster/models/migration.mu:83 */
 function onGuestResult(x: GuestAgentWork, { job, code }: GuestResult): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
@@ -374,8 +374,8 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
-  /* 1 */ { kind: 'if', file, line: 74, column: 8, text: 'job.task == "migrate_to"' },
+  /* 0 */ { kind: 'assign', file, line: 73, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
+  /* 1 */ { kind: 'if', file, line: 76, column: 8, text: 'job.task == "migrate_to"' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -387,7 +387,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
   draft: (before, write) => produce<GuestAgentState, Open<GuestAgentState>>(before, write),
 }
 
-/** spec/cluster/models/migration.mu:60 */
+/** spec/cluster/models/migration.mu:62 */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Planned | Run,
   emits: Ended,
@@ -396,7 +396,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: '99e863bd958b0daa5b319e3ce37219d5b6a1d4a044dacd8ebb044f5db29f3ce9',
+  hash: 'fd2f5eebafbddd9301500c28a00465ed3d77bfe6d5d02446e9ee5f1f9250c660',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

@@ -70,7 +70,7 @@ const settings: Settings<DeviceSuccessConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 13, column: 27, text: 'reported := reported or done', field: 'reported' },
+  /* 0 */ { kind: 'assign', file, line: 13, column: 39, text: 'reported := reported or done', field: 'reported' },
 ]
 
 const rules: Rules<DeviceSuccessConfig, DeviceSuccessState> = {
@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '83b854e20427d54b170454c742bdd1116b2342be6d30be4b0e28c076e3f11e58',
+  hash: 'af009abd1a9d9be1e745450552b72a6428e5e42ae4b283b1215ba97faf7e4d26',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,9 +18,9 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Cluster, type Released, ReleasedShape, type Run, RunShape } from '../../cluster/controller.ts'
+import { type Released, ReleasedShape } from '../../cluster/controller.ts'
 import { type Shoot, ShootShape } from '../../cluster/fencer.ts'
-import { set, trial, value } from '../../cluster/models/cibs.ts'
+import { type Cluster, type Run, RunShape } from '../../cluster/messages.ts'
 import {
   type Booted,
   BootedShape,
@@ -34,11 +34,11 @@ import {
   type KillDaemon,
   KillDaemonShape,
   KillShape,
-  type Twice,
-  TwiceShape,
   type Welcome,
   WelcomeShape,
-} from '../../cluster/models/world.ts'
+} from '../../cluster/models/abstract-ring.ts'
+import { set, trial, value } from '../../cluster/models/cibs.ts'
+import { type Twice, TwiceShape } from '../../cluster/models/world.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -73,28 +73,28 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/remote-world.mu'
 const { int, itemAt, min, replaceAt, within } = partialOps(file)
 
-/** spec/cluster/models/remote-world.mu:42 */
+/** spec/cluster/models/remote-world.mu:43 */
 export type Knock = Rec & { readonly kind: 'Knock'; readonly ring: Ring }
 
-/** spec/cluster/models/remote-world.mu:43 */
+/** spec/cluster/models/remote-world.mu:44 */
 export type Opened = Rec & { readonly kind: 'Opened'; readonly ring: Ring }
 
-/** The satellite has started, or has seen its connection break. (spec/cluster/models/remote-world.mu:45) */
+/** The satellite has started, or has seen its connection break. (spec/cluster/models/remote-world.mu:46) */
 export type Listening = Rec & { readonly kind: 'Listening' }
 
-/** spec/cluster/models/remote-world.mu:46 */
+/** spec/cluster/models/remote-world.mu:47 */
 export type Closed = Rec & { readonly kind: 'Closed' }
 
 /**
  * Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
- * (spec/cluster/models/remote-world.mu:49)
+ * (spec/cluster/models/remote-world.mu:50)
  */
 export type Snap = Rec & { readonly kind: 'Snap' }
 
-/** spec/cluster/models/remote-world.mu:50 */
+/** spec/cluster/models/remote-world.mu:51 */
 export type Isolate = Rec & { readonly kind: 'Isolate' }
 
-/** spec/cluster/models/remote-world.mu:51 */
+/** spec/cluster/models/remote-world.mu:52 */
 export type Reconnect = Rec & { readonly kind: 'Reconnect' }
 
 export const KnockShape: RecordShape = {
@@ -144,26 +144,26 @@ export const outpost: NodeId = 1
 
 export const seats: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [3, 1], [4, 2], [5, 3]])
 
-/** The satellite is `a`, and so the first choice for `web`. (spec/cluster/models/remote-world.mu:27) */
+/** The satellite is `a`, and so the first choice for `web`. (spec/cluster/models/remote-world.mu:28) */
 export function withSatellite(members: number): Cluster {
-  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '28:46')), true, List.of<number>())
+  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '29:46')), true, List.of<number>())
   cib = alter(cib, {
     nodes: replaceAt(
       cib.nodes,
       0,
-      alter(itemAt(cib.nodes, 0, '29:3'), {
+      alter(itemAt(cib.nodes, 0, '30:3'), {
         permanent: concat(
-          itemAt(cib.nodes, 0, '29:29').permanent,
+          itemAt(cib.nodes, 0, '30:29').permanent,
           set(mapOf<string, Value>([['#satellite', value('true', null, null)]])),
         ),
       }),
-      '29:3',
+      '30:3',
     ),
   })
   return Cluster$({ source: '', cib, hosts: keepPairs(seats, (n, h) => h <= members) })
 }
 
-/** `web` is banned from the satellite. (spec/cluster/models/remote-world.mu:34) */
+/** `web` is banned from the satellite. (spec/cluster/models/remote-world.mu:35) */
 export function besideSatellite(members: number): Cluster {
   let cluster: Cluster = withSatellite(members)
   const there = Attribute$({
@@ -234,16 +234,16 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:59 */
+/** spec/cluster/models/remote-world.mu:60 */
 function onRegular(x: AdopterWork, { ring }: Regular): void {
   const { state } = x
   state.formed = x.wrote(2, ring)
 }
 
-/** spec/cluster/models/remote-world.mu:60 */
+/** spec/cluster/models/remote-world.mu:61 */
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
-  state.chosen = x.wrote(3, quorate && self === min(members, '61:35'))
+  state.chosen = x.wrote(3, quorate && self === min(members, '62:35'))
   if (x.asked(4, state.chosen && !state.open)) {
     x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
   }
@@ -252,7 +252,7 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
   close(x)
 }
 
-/** spec/cluster/models/remote-world.mu:67 */
+/** spec/cluster/models/remote-world.mu:68 */
 function onOpened(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -264,7 +264,7 @@ function onOpened(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:72 */
+/** spec/cluster/models/remote-world.mu:73 */
 function onListening(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -273,19 +273,19 @@ function onListening(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:76 */
+/** spec/cluster/models/remote-world.mu:77 */
 function onGone(x: AdopterWork, { peer }: Gone): void {
   if (x.asked(9, peer === outpost)) {
     close(x)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:83 */
+/** spec/cluster/models/remote-world.mu:84 */
 function onPrepare(x: AdopterWork, { satellite, tenure: session, directive, notice }: Prepare): void {
   x.emit(Prepared$({ kind: 'Prepared', satellite, tenure: session, directive, notice, call: '' }))
 }
 
-/** spec/cluster/models/remote-world.mu:79 */
+/** spec/cluster/models/remote-world.mu:80 */
 function close(x: AdopterWork): void {
   const { state } = x
   if (x.asked(0, state.open)) {
@@ -301,16 +301,16 @@ const settingsOfAdopter: Settings<AdopterConfig> = {
 }
 
 const sitesOfAdopter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'open' },
-  /* 1 */ { kind: 'assign', file, line: 81, column: 5, text: 'open := false', field: 'open' },
-  /* 2 */ { kind: 'assign', file, line: 59, column: 22, text: 'formed := ring', field: 'formed' },
-  /* 3 */ { kind: 'assign', file, line: 61, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
-  /* 4 */ { kind: 'if', file, line: 62, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 63, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
-  /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'open := chosen', field: 'open' },
-  /* 7 */ { kind: 'if', file, line: 70, column: 8, text: 'chosen' },
-  /* 8 */ { kind: 'if', file, line: 74, column: 8, text: 'chosen' },
-  /* 9 */ { kind: 'if', file, line: 77, column: 8, text: 'peer == outpost' },
+  /* 0 */ { kind: 'if', file, line: 81, column: 8, text: 'open' },
+  /* 1 */ { kind: 'assign', file, line: 82, column: 5, text: 'open := false', field: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 60, column: 22, text: 'formed := ring', field: 'formed' },
+  /* 3 */ { kind: 'assign', file, line: 62, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 4 */ { kind: 'if', file, line: 63, column: 8, text: 'chosen and not open' },
+  /* 5 */ { kind: 'when', file, line: 64, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
+  /* 6 */ { kind: 'assign', file, line: 70, column: 5, text: 'open := chosen', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 71, column: 8, text: 'chosen' },
+  /* 8 */ { kind: 'if', file, line: 75, column: 8, text: 'chosen' },
+  /* 9 */ { kind: 'if', file, line: 78, column: 8, text: 'peer == outpost' },
 ]
 
 const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
@@ -324,7 +324,7 @@ const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
   draft: (before, write) => produce<AdopterState, Open<AdopterState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:53 */
+/** spec/cluster/models/remote-world.mu:54 */
 export const Adopter: Machine<AdopterConfig, AdopterState, {
   hears: Regular | QuorumChanged | Gone | Prepare,
   emits: Unlinked | Linked | Prepared,
@@ -333,7 +333,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   kind: 'machine',
   name: 'Adopter',
   module: 'cluster/models/remote-world',
-  hash: '2bf873a29f34454e502e009c635bccfd3dc16a9ac55217c19a8d1dd6407c6b0a',
+  hash: 'dd6a91eae35ca01c3ddc57a0eaa6cd7023902bbf4eda7184e35f357052ed9564',
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
@@ -406,13 +406,13 @@ function reactOfOutpost(name: string): Reaction<OutpostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:101 */
+/** spec/cluster/models/remote-world.mu:102 */
 function onStart(x: OutpostWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/remote-world.mu:102 */
+/** spec/cluster/models/remote-world.mu:103 */
 function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   const { config, state } = x
   state.welcomed = x.wrote(4, true)
@@ -420,7 +420,7 @@ function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:107 */
+/** spec/cluster/models/remote-world.mu:108 */
 function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   const { state } = x
   // the satellite is unreachable, or has had a parent from a later ring
@@ -431,29 +431,29 @@ function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
 }
 
-/** spec/cluster/models/remote-world.mu:115 */
+/** spec/cluster/models/remote-world.mu:116 */
 function onClosed(x: OutpostWork, peer: NodeId): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:116 */
+/** spec/cluster/models/remote-world.mu:117 */
 function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:122 */
+/** spec/cluster/models/remote-world.mu:123 */
 function onSnap(x: OutpostWork): void {
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:123 */
+/** spec/cluster/models/remote-world.mu:124 */
 function onIsolate(x: OutpostWork): void {
   const { state } = x
   state.isolated = x.wrote(8, true)
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:132 */
+/** spec/cluster/models/remote-world.mu:133 */
 function onReconnect(x: OutpostWork): void {
   const { config, state } = x
   if (!x.asked(9, state.isolated)) return x.refuse(9) // it is in reach
@@ -461,22 +461,22 @@ function onReconnect(x: OutpostWork): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:137 */
+/** spec/cluster/models/remote-world.mu:138 */
 function onKillDaemon(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:138 */
+/** spec/cluster/models/remote-world.mu:139 */
 function onKill(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:139 */
+/** spec/cluster/models/remote-world.mu:140 */
 function onReleased(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:117 */
+/** spec/cluster/models/remote-world.mu:118 */
 function detach(x: OutpostWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(0, state.parent === peer)) return // the peer is not the current parent
@@ -484,7 +484,7 @@ function detach(x: OutpostWork, peer: NodeId): void {
   x.emit(Detached$({ kind: 'Detached' }))
 }
 
-/** spec/cluster/models/remote-world.mu:127 */
+/** spec/cluster/models/remote-world.mu:128 */
 function snap(x: OutpostWork): void {
   const { self, state } = x
   if (!x.asked(2, state.parent !== null)) return // it has no connection
@@ -492,7 +492,7 @@ function snap(x: OutpostWork): void {
   detach(x, state.parent ?? self)
 }
 
-/** spec/cluster/models/remote-world.mu:140 */
+/** spec/cluster/models/remote-world.mu:141 */
 function end(x: OutpostWork): void {
   const { state } = x
   if (!x.asked(3, state.welcomed)) return // the input is for an earlier incarnation
@@ -509,17 +509,17 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 118, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 1 */ { kind: 'assign', file, line: 119, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 128, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 141, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 103, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
-  /* 6 */ { kind: 'assign', file, line: 110, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'assign', file, line: 111, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 8 */ { kind: 'assign', file, line: 124, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 9 */ { kind: 'when', file, line: 133, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 10 */ { kind: 'assign', file, line: 134, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 0 */ { kind: 'when', file, line: 119, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 129, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 142, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 104, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 109, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
+  /* 6 */ { kind: 'assign', file, line: 111, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'assign', file, line: 112, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 8 */ { kind: 'assign', file, line: 125, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 9 */ { kind: 'when', file, line: 134, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 10 */ { kind: 'assign', file, line: 135, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -534,7 +534,7 @@ const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
   draft: (before, write) => produce<OutpostState, Open<OutpostState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:88 */
+/** spec/cluster/models/remote-world.mu:89 */
 export const Outpost: Machine<OutpostConfig, OutpostState, {
   hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
   emits: Detached | Dark | Booted | Attached,
@@ -543,7 +543,7 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   kind: 'machine',
   name: 'Outpost',
   module: 'cluster/models/remote-world',
-  hash: 'a9f92da389c442f6bdff78685f0e1be5defcbfc2caac782b487cbc8d3255623c',
+  hash: 'd1c5127e3e8cfefc81c64299d9f40c60adb9cfdcdb2a02a94455b86221414c59',
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
@@ -609,7 +609,7 @@ function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:158 */
+/** spec/cluster/models/remote-world.mu:159 */
 function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
@@ -619,15 +619,15 @@ function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:163 */
+/** spec/cluster/models/remote-world.mu:164 */
 function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '166:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '167:5'))
 }
 
-/** spec/cluster/models/remote-world.mu:168 */
+/** spec/cluster/models/remote-world.mu:169 */
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === outpost)) {
@@ -635,7 +635,7 @@ function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:171 */
+/** spec/cluster/models/remote-world.mu:172 */
 function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   if (x.asked(9, machine === outpost)) {
@@ -643,7 +643,7 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:174 */
+/** spec/cluster/models/remote-world.mu:175 */
 function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
@@ -651,7 +651,7 @@ function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/remote-world.mu:177 */
+/** spec/cluster/models/remote-world.mu:178 */
 function onTwice(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
@@ -663,20 +663,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 159, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 160, column: 25, text: 'job.task != "start" or not running' },
-  /* 2 */ { kind: 'if', file, line: 161, column: 8, text: 'job.task == "stop"' },
-  /* 3 */ { kind: 'assign', file, line: 161, column: 29, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 164, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 165, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 166, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 169, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 169, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 172, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 172, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 175, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 175, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 177, column: 41, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 160, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 161, column: 25, text: 'job.task != "start" or not running' },
+  /* 2 */ { kind: 'if', file, line: 162, column: 8, text: 'job.task == "stop"' },
+  /* 3 */ { kind: 'assign', file, line: 162, column: 29, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 165, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 167, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 170, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 170, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 173, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 173, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 176, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 176, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 178, column: 53, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
@@ -693,13 +693,13 @@ const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
 
 /**
  * Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
- * (spec/cluster/models/remote-world.mu:151)
+ * (spec/cluster/models/remote-world.mu:152)
  */
 export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'cluster/models/remote-world',
-  hash: '0ad177eca98fdb9441774efa94c8a38bc859897069a882370eb2b83630a2ede3',
+  hash: 'eb8ac21998a6600157a635244538507b52b8712581957e199e3bd0df3d153a61',
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

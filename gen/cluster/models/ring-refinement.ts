@@ -17,7 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/controller.ts'
+import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/messages.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -182,7 +182,7 @@ const sites: readonly Site[] = [
   /* 5 */ { kind: 'assign', file, line: 40, column: 5, text: 'syncing := true', field: 'syncing' },
   /* 6 */ { kind: 'assign', file, line: 41, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
   /* 7 */ { kind: 'assign', file, line: 42, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
-  /* 8 */ { kind: 'if', file, line: 46, column: 8, text: 'msg == GoesOn(ring) and not syncing' },
+  /* 8 */ { kind: 'if', file, line: 46, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
   /* 9 */ { kind: 'assign', file, line: 49, column: 7, text: 'carried := true', field: 'carried' },
   /* 10 */ { kind: 'assign', file, line: 53, column: 5, text: 'ring := done', field: 'ring' },
   /* 11 */ { kind: 'assign', file, line: 54, column: 5, text: 'syncing := false', field: 'syncing' },
@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '7233b6c0111175b30acff347d931701fe341148dc0230f368cbbb22bd32b4175',
+  hash: 'b4d2369b1468441916253bf47a45cf3a539689470629404f00caf551b1d3b3d9',
   config: settings.fields,
   phases: [],
   state: rules.state,

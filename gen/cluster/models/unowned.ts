@@ -17,7 +17,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../cluster/controller.ts'
+import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../cluster/messages.ts'
 import { ticketed } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
@@ -33,11 +33,11 @@ const takes$ = maker<Takes>('kind', 'job')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/unowned.mu:14 */
+/** spec/cluster/models/unowned.mu:16 */
 export function withReplica(given2: Cluster): Cluster {
   let cib: Cib = ticketed(given2, 'stop').cib
   const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: 0, loss: '' })
-  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '17:42'), { name: 'replica' })) })
+  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '19:42'), { name: 'replica' })) })
   cib = alter(cib, { constraints: append(cib.constraints, Unowned$({ kind: 'Unowned', _1: replica })) })
   return alter(given2, { cib })
 }
@@ -81,7 +81,7 @@ function react(name: string): Reaction<TwoAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/unowned.mu:29 */
+/** spec/cluster/models/unowned.mu:31 */
 function onRun(x: TwoAgentsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(2, job.task === 'start')) {
@@ -94,12 +94,12 @@ function onRun(x: TwoAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/unowned.mu:33 */
+/** spec/cluster/models/unowned.mu:35 */
 function onTakes(x: TwoAgentsWork, { job }: Takes): void {
   finish(x, job)
 }
 
-/** spec/cluster/models/unowned.mu:34 */
+/** spec/cluster/models/unowned.mu:36 */
 function finish(x: TwoAgentsWork, job: Job): void {
   const { state } = x
   if (x.asked(0, job.task === 'stop')) {
@@ -116,11 +116,11 @@ const settings: Settings<TwoAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 35, column: 8, text: 'job.task == "stop"' },
-  /* 1 */ { kind: 'assign', file, line: 35, column: 29, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 30, column: 8, text: 'job.task == "start"' },
-  /* 3 */ { kind: 'assign', file, line: 30, column: 30, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 31, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 37, column: 8, text: 'job.task == "stop"' },
+  /* 1 */ { kind: 'assign', file, line: 37, column: 29, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 32, column: 8, text: 'job.task == "start"' },
+  /* 3 */ { kind: 'assign', file, line: 32, column: 30, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 33, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
@@ -134,13 +134,13 @@ const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
 
 /**
  * A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
- * (spec/cluster/models/unowned.mu:23)
+ * (spec/cluster/models/unowned.mu:25)
  */
 export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, emits: Ended, messages: never }> = {
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '945c836fca3a55277aff8f415f7be2d5c19f7b3ac64c117ab32aab205d429d97',
+  hash: 'c779261d1fc8e8f933c9d9b40d612acb93cb6b4db7606617f014f2325892497b',
   config: settings.fields,
   phases: [],
   state: rules.state,

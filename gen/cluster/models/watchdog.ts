@@ -30,6 +30,14 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
+  type AwaitReset,
+  AwaitResetShape,
+  type ResetOver,
+  ResetOverShape,
+  type SelfFencing,
+  SelfFencingShape,
+} from '../../cluster/fencer.ts'
+import {
   type Announce,
   AnnounceShape,
   type Announced,
@@ -44,17 +52,9 @@ import {
   ServingShape,
   type Synchronized,
   SynchronizedShape,
-} from '../../cluster/controller.ts'
-import {
-  type AwaitReset,
-  AwaitResetShape,
-  type ResetOver,
-  ResetOverShape,
-  type SelfFencing,
-  SelfFencingShape,
-} from '../../cluster/fencer.ts'
+} from '../../cluster/messages.ts'
 import { set, trial, value } from '../../cluster/models/cibs.ts'
-import { type Job, untouched } from '../../cluster/outcomes.ts'
+import { type Job, emptyHistory } from '../../cluster/outcomes.ts'
 import type { Absence } from '../../cluster/peers.ts'
 import { type PoweredOff, PoweredOffShape } from '../../cluster/properties.ts'
 import {
@@ -284,7 +284,7 @@ function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   if (!x.asked(6, !state.deaf)) return x.refuse(6) // it stays on its ring
   state.view = x.wrote(7, members)
   state.reported = x.wrote(8, emptySet<NodeId>())
-  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:39') }) }))
+  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:51') }) }))
 }
 
 /** spec/cluster/models/watchdog.mu:94 */
@@ -307,7 +307,7 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
         kind: 'AwaitsReset',
         ring,
         node,
-        time: div(int(time * int(100 - config.drift, '100:58'), '100:50'), int(100 + config.drift, '100:83'), '100:50'),
+        time: div(int(time * int(100 - config.drift, '100:63'), '100:55'), int(100 + config.drift, '100:88'), '100:55'),
       }),
       from: from2,
     }))
@@ -379,7 +379,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     since: 0,
     panics: false,
     now: 0,
-    own: untouched,
+    own: emptyHistory,
     cleanups: emptySet<string>(),
     unprobed: emptySet<Job>(),
     absences: emptyMap<NodeId, Absence>(),
@@ -414,7 +414,7 @@ const sitesOfWatchdogPeers: readonly Site[] = [
   /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'view := members', field: 'view' },
   /* 8 */ { kind: 'assign', file, line: 64, column: 5, text: 'reported := {}', field: 'reported' },
   /* 9 */ { kind: 'when', file, line: 96, column: 10, text: 'not deaf or from == self', reason: 'the sender is not in this node\'s ring' },
-  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is Brings(_, _)', reason: 'the message is not a status report' },
+  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is StateReport(_, _)', reason: 'the message is not a status report' },
   /* 11 */ { kind: 'assign', file, line: 106, column: 5, text: 'reported := reported + { from }', field: 'reported' },
   /* 12 */ { kind: 'if', file, line: 107, column: 8, text: 'reported == view' },
   /* 13 */ { kind: 'if', file, line: 111, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
@@ -445,7 +445,7 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   kind: 'machine',
   name: 'WatchdogPeers',
   module: 'cluster/models/watchdog',
-  hash: 'e60c4f15e3b99f285efbf4ef87549c6a96337c21990f310c6149055504ce2ab9',
+  hash: '393d5c916c79f605cd90a0bcdef9933d01dbe2fdc0514f1bb69d96e26640eb08',
   config: settingsOfWatchdogPeers.fields,
   phases: [],
   state: rulesOfWatchdogPeers.state,
@@ -649,7 +649,7 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   kind: 'machine',
   name: 'WatchdogChip',
   module: 'cluster/models/watchdog',
-  hash: 'ff29eafa5f3399ba65e2ca0c49b6fe0a29725f7f930cb27eb2f0be88cb5f7cfc',
+  hash: '753b05b2f8107baaa1b489a2f987a9c248cdf94b251c6a73efe93ba1e483a442',
   config: settingsOfWatchdogChip.fields,
   phases: ['Writing', 'Stalling', 'Stalled', 'Closed'],
   state: rulesOfWatchdogChip.state,

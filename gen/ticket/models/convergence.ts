@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '6a9bf7cdce96e954459a0a4cf5fc0d42141bac8c0a25d6e396056e493e4326db',
+  hash: '269e1bc54ed355d55d497af7807478de55dceff4f21316c69691c6fecd53c68d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -26,7 +26,7 @@ import {
   OrderShape,
   type TicketStopped,
   TicketStoppedShape,
-} from '../../cluster/controller.ts'
+} from '../../cluster/messages.ts'
 import { answersStopped, entryAfter, ticketOrder } from '../../cluster/ticket-requests.ts'
 import { type CibStopped, CibStoppedShape, type CibWrite, CibWriteShape } from '../../ticket/models/sites.ts'
 
@@ -85,26 +85,26 @@ function react(name: string): Reaction<TicketRequestsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/sites-controller.mu:24 */
+/** spec/ticket/models/sites-controller.mu:26 */
 function onCibWrite(x: TicketRequestsWork, { wish, validFor, call: theirs }: CibWrite, member: NodeId): void {
   const { state } = x
   const next = ticketOrder('shop', wish !== 'Stop', wish === 'Standby', validFor)
   state.call = x.wrote(0, theirs)
   state.order = x.wrote(1, next)
-  state.requests = x.wrote(2, int(state.requests + 1, '28:17'))
+  state.requests = x.wrote(2, int(state.requests + 1, '30:17'))
   if (x.asked(3, entryAfter(next) === false)) {
     state.vacant = x.wrote(4, false)
   }
   x.emit(Ask$({ kind: 'Ask', id: state.requests, order: next }))
 }
 
-/** spec/ticket/models/sites-controller.mu:32 */
+/** spec/ticket/models/sites-controller.mu:34 */
 function onTicketStopped(x: TicketRequestsWork): void {
   const { state } = x
   state.vacant = x.wrote(5, true)
 }
 
-/** spec/ticket/models/sites-controller.mu:33 */
+/** spec/ticket/models/sites-controller.mu:35 */
 function onAnswer(x: TicketRequestsWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (!x.asked(6, state.order !== null)) return x.refuse(6) // the member times out
@@ -123,15 +123,15 @@ const settings: Settings<TicketRequestsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 26, column: 5, text: 'call := theirs', field: 'call' },
-  /* 1 */ { kind: 'assign', file, line: 27, column: 5, text: 'order := Some(next)', field: 'order' },
-  /* 2 */ { kind: 'assign', file, line: 28, column: 5, text: 'requests := requests + 1', field: 'requests' },
-  /* 3 */ { kind: 'if', file, line: 29, column: 8, text: 'entryAfter(next) == Some(false)' },
-  /* 4 */ { kind: 'assign', file, line: 29, column: 42, text: 'vacant := false', field: 'vacant' },
-  /* 5 */ { kind: 'assign', file, line: 32, column: 22, text: 'vacant := true', field: 'vacant' },
-  /* 6 */ { kind: 'when', file, line: 34, column: 10, text: 'order is Some(it) and done and id == requests', reason: 'the member times out' },
-  /* 7 */ { kind: 'when', file, line: 34, column: 32, text: 'done and id == requests', reason: 'the member times out' },
-  /* 8 */ { kind: 'assign', file, line: 36, column: 5, text: 'order := None', field: 'order' },
+  /* 0 */ { kind: 'assign', file, line: 28, column: 5, text: 'call := theirs', field: 'call' },
+  /* 1 */ { kind: 'assign', file, line: 29, column: 5, text: 'order := Some(next)', field: 'order' },
+  /* 2 */ { kind: 'assign', file, line: 30, column: 5, text: 'requests := requests + 1', field: 'requests' },
+  /* 3 */ { kind: 'if', file, line: 31, column: 8, text: 'entryAfter(next) == Some(false)' },
+  /* 4 */ { kind: 'assign', file, line: 31, column: 42, text: 'vacant := false', field: 'vacant' },
+  /* 5 */ { kind: 'assign', file, line: 34, column: 22, text: 'vacant := true', field: 'vacant' },
+  /* 6 */ { kind: 'when', file, line: 36, column: 10, text: 'order is Some(it) and done and id == requests', reason: 'the member times out' },
+  /* 7 */ { kind: 'when', file, line: 36, column: 32, text: 'done and id == requests', reason: 'the member times out' },
+  /* 8 */ { kind: 'assign', file, line: 38, column: 5, text: 'order := None', field: 'order' },
 ]
 
 const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
@@ -146,7 +146,7 @@ const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
   draft: (before, write) => produce<TicketRequestsState, Open<TicketRequestsState>>(before, write),
 }
 
-/** The request `resources-ticket` on a node's control socket. (spec/ticket/models/sites-controller.mu:16) */
+/** The request `resources-ticket` on a node's control socket. (spec/ticket/models/sites-controller.mu:18) */
 export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, {
   hears: TicketStopped | Answer,
   emits: Ask,
@@ -155,7 +155,7 @@ export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, 
   kind: 'machine',
   name: 'TicketRequests',
   module: 'ticket/models/sites-controller',
-  hash: 'b763dea15eae4a6c970f5d5318c0ab7a42dbb0f50feb24c04fce016cb7f220bf',
+  hash: '2ed090a3ae1ebac9391f31093cf7ae06f660c293b738da801ca7f93453ca460b',
   config: settings.fields,
   phases: [],
   state: rules.state,

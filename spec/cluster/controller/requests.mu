@@ -3,3 +3,154 @@
 /// All members receive these inputs at the same point of the total order. An input that changes the scheduler's input aborts the
 /// transition.
 
+use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, withFailuresCleared, afterCleanup,
+  keptByCleanup, withOutdatedParameters
+use cluster/fence-levels: barredOn
+use cluster/peers: asOnline, withNodeHistory
+use cluster/progress: indexOf
+use cluster/recovery: lineage
+use cluster/steps: withHostsRemapped, runScheduler
+use cluster/ticket-loss: underDeadman
+use cluster/messages: Cluster, Announce, ParametersCompared, Reconfigured, ApplyRequest, TicketsChanged,
+  AttributesChanged, FencingOrdered
+
+part of Controller {
+  on ApplyRequest(order, from) in Acting {
+    match order {
+      RequestShutdown => beginShutdown(from)
+      CleanUp(resource) => cleanUp(resource, online())
+      CleanUpOn(resource, node) => cleanUp(resource, online() & { node })
+      ConfirmFenced(node) where node not in online() => recordFenced(node)
+      Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from)
+      SetTicket(ticket, granted, standby) => trackTicketStop(ticket, standby or not granted)
+      LeaseTicket(ticket, _, standby) => trackTicketStop(ticket, standby)
+      _ => return
+    }
+    // For a ticket, `cluster/leases` emits `TicketsChanged`, whose handler advances the transition.
+    if not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _)) { afterEvent() }
+  }
+
+  ignore ApplyRequest in Waiting because "requests are applied only while the controller serves"
+
+  /// Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
+  /// transition may be missing or aborted.
+  routine orderFencing(node: Node, action: text, origin: Node) {
+    let unusable = match place() {
+      Some(h) => barredOn(runScheduler(replica.cluster.cib).work, h)
+      None => { r.name for r in replica.cluster.cib.resources }
+    }
+    let request = requestFor(replica.cluster.hosts[node], action) with { delay: 0, barred: unusable }
+    emit FencingOrdered(node, request: request, origin: origin)
+  }
+
+  /// Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
+  /// The resource need not be configured any more.
+  routine cleanUp(resource: text, nodes: set<Node>) {
+    let cib = replica.cluster.cib
+    let names =
+      { resource }
+        + {
+          cib.resources[e].name
+          for e in indices(cib.resources)
+          where exists p in lineage(cib, e): cib.resources[p].name == resource
+        }
+    for name in names {
+      if self in nodes { own := withFailuresCleared(own, name) }
+      for _, h in replica.cluster.hosts & nodes {
+        setHostHistory(h, withFailuresCleared(hostHistory(h), name))
+        commandSatellite(h, ResetFailCounts(name))
+      }
+    }
+    cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }
+    abortTransition("a resource was cleaned up")
+  }
+
+  /// Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
+  /// resource could be removed or changed in between, and would never be found.
+  routine eraseHistories() {
+    let cib = replica.cluster.cib
+    own := afterCleanup(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)
+    for n, h in replica.cluster.hosts & keys(cleanups) {
+      commandSatellite(
+        h,
+        EraseHistories(names: cleanups[n], kept: keptByCleanup(hostHistory(h), cleanups[n], underDeadman(cib), cib))
+      )
+      setHostHistory(h, afterCleanup(hostHistory(h), cleanups[n], underDeadman(cib), cib))
+    }
+    cleanups := cleanups & inGracePeriod
+  }
+
+  /// Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
+  routine trackTicketStop(ticket: text, leaving: bool) {
+    when leaving != (ticket in keys(vacant)) else "the value is unchanged"
+    vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }
+    abortTransition("a ticket was granted, revoked or put on standby")
+  }
+
+  on TicketsChanged(tickets) {
+    if tickets != replica.cluster.cib.tickets { abortTransition("the tickets have changed") }
+    replica.cluster.cib.tickets := tickets
+    if phase == Acting { afterEvent() }
+  }
+
+  on AttributesChanged(written) {
+    when written != attributes else "nothing has changed"
+    attributes := written
+    abortTransition("the transient attributes have changed")
+    if phase == Acting { afterEvent() }
+  }
+
+  on ParametersCompared(place: asked, reloadable: instances) {
+    emit Announce(msg: CanReload(asked, instances: instances))
+  }
+
+  on Reconfigured(cluster, changed) {
+    configure(cluster, changed)
+    when phase == Acting else "the configuration changes only while the controller acts"
+    // Record in the replica the probes that each member now starts in `probeInherited`.
+    for n, h in cluster.hosts & keys(reports) {
+      for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {
+        reports[n].unprobed := reports[n].unprobed - { job }
+        setHostHistory(h, withOutdatedParameters(withPendingOperation(hostHistory(h), job), { job.name }))
+      }
+    }
+    probeInherited()
+    awaitSatellites(changed != {})
+    afterEvent()
+  }
+
+  /// Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
+  routine configure(given: Cluster, changed: set<text>) {
+    own := withOutdatedParameters(own, changed)
+    inherited := { job: was or job.name in changed for job, was in inherited }
+    let before = replica.cluster
+    var cib = given.cib with {
+      now: before.cib.now,
+      quorate: before.cib.quorate,
+      panics: before.cib.panics,
+      tickets: before.cib.tickets
+    }
+    for n, h in given.hosts {
+      if n in keys(before.hosts) {
+        let old = before.cib.nodes[before.hosts[n]]
+        cib.nodes[h] := withNodeHistory(
+          cib.nodes[h] with { peer: old.peer },
+          withOutdatedParameters(nodeHistoryOf(old), changed)
+        )
+      } else if n in keys(reports) {
+        cib.nodes[h] := asOnline(cib.nodes[h], reports[n].own)
+      }
+    }
+    cib.coordinator := get(given.hosts, first(members) ?? self)
+    if given.hosts != before.hosts {
+      steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
+      index := indexOf(steps)
+    }
+    if changed != {} {
+      comparing := {}
+      reloadable := {}
+    }
+    abortTransition("the configuration has changed")
+    replica.cluster := given with { cib: cib }
+  }
+}

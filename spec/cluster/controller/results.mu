@@ -3,3 +3,103 @@
 /// A node multicasts the results of its own operations. Every member records a delivered result in its replica, finishes the matching
 /// step, and aborts the transition if the result was not expected.
 
+use cluster/outcomes: Job, AgentResult, Instance, mustRecord, isProbe, withUnfencedMark, failed
+use cluster/fencer: FencingOver
+use cluster/migration: arrivals, concerns, isReprobe
+use cluster/peers: asFenced
+use cluster/steps: StepCommand, hostOf
+use cluster/messages: Announce, FencedAlive, Finished, Drain
+
+part of Controller {
+  /// Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
+  routine recordResult(from: Node, job: Job, ending: AgentResult) {
+    match get(replica.cluster.hosts, from) {
+      None => if from in keys(reports) {
+        reports[from].own := afterResult(reports[from].own, job, ending)
+      }
+      Some(h) => {
+        setHostHistory(h, afterResult(hostHistory(h), job, ending))
+        replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
+        let command: StepCommand = RunOperation(host: h, job: job)
+        let mine = get(index.flying, command) ?? {}
+        let reprobe = exists id in mine: isReprobe(steps[id])
+        finish(mine)
+        if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
+        if from in keys(reloadable) { followReload(from, job) }
+        when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
+        // The graph did not expect an action of an earlier transition, a failure, or a probe that finds the resource active.
+        if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
+          abortTransition("an operation had an unexpected result")
+        }
+      }
+    }
+  }
+
+  /// Updates `reloadable` after an operation.
+  routine followReload(node: Node, job: Job) {
+    let instance = Instance(name: job.name, number: job.number)
+    if job.task == "reload-agent" { reloadable[node] := reloadable[node] - { instance } }
+    // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
+    if job.task == "demote" and instance in reloadable[node] {
+      abortTransition("a demotion has replaced a reload")
+    }
+  }
+
+  /// After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
+  /// migrations or repeated probes are complete.
+  routine followMigration(job: Job, reprobe: bool) {
+    if job.task == "migrate_to" { unabortableSteps := unabortableSteps + arrivals(steps, job) }
+    when reprobe or job.task == "migrate_from" else "the result proves nothing about other nodes"
+    let names = { job.name }
+    when no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))
+      else "another node or instance is still in doubt"
+    if not aborted { doubted := doubted - names }
+  }
+
+  /// Records that a node has been fenced: it is down and clean, and runs no resources.
+  routine recordFenced(node: Node) {
+    fenced := fenced - { node }
+    when node in keys(replica.cluster.hosts) else "the node is not in the CIB"
+    let h = replica.cluster.hosts[node]
+    let alive = node in online()
+    replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
+    commandSatellite(h, Dismiss)
+    // The fencing step ends, and so do the node's operations in flight, which will have no result.
+    let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }
+    if alive or over == {} {
+      abortTransition("a node was fenced unexpectedly or while it was online")
+    }
+    finish(over)
+    requestFencing(fencing - { node })
+    // This node still runs, so it was cut off from its storage or the device hit another machine. It stops, as with
+    // `fence-reaction=stop`.
+    if node == self {
+      emit FencedAlive
+      emit Drain
+    }
+  }
+
+  /// Records that a node has been unfenced, and finishes that step.
+  routine recordUnfenced(node: Node) {
+    when node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)
+      else "the transition does not wait for this unfencing"
+    let h = replica.cluster.hosts[node]
+    finish({ id for id, s in steps & index.fences where s.begun and s.command == FenceNode(host: h, action: "on") })
+    requestFencing(fencing - { node })
+    setHostHistory(h, withUnfencedMark(hostHistory(h)))
+    commandSatellite(h, MarkUnfenced)
+    if node == self { own := withUnfencedMark(own) }
+  }
+
+  /// Records a local result and multicasts it. The replica changes only when the message is delivered.
+  on Finished(job, ending) {
+    when job.interval == 0 or mustRecord(own, job, ending) else "the result of the recurring operation is unchanged"
+    own := afterResult(own, job, ending)
+    emit Announce(msg: OperationResult(job, ending: ending))
+  }
+
+  /// Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
+  on FencingOver(node, action, done) {
+    if done and action != "on" { fenced := fenced + { node } }
+  }
+}

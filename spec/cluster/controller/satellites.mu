@@ -3,3 +3,86 @@
 /// `cluster/remote-nodes` manages their sessions. This part records their state in the replica, passes commands to them, and suspends
 /// transitions while their state is not settled.
 
+use policy/unpack/options: optionsOf
+use policy/values: time
+use cluster/fencer: Reappeared
+use cluster/peers: asLost, isClean, isOnline, asOnline
+use cluster/remote-messages: Directive
+use cluster/steps: hostOf
+use cluster/messages: SatellitesExpected, CommandSatellite, RemoteFound, RemoteLost, RemoteResult,
+  RemoteShutdownRequested, RemotesSeen, Proceed, satellitesOf
+
+part of Controller {
+  /// The members and the online satellites.
+  fn online(): set<Node> = members + { n for h, n in remotes where isOnline(replica.cluster.cib.nodes[h]) }
+
+  /// Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
+  routine awaitSatellites(redefined: bool) {
+    let satellites = satellitesOf(replica.cluster)
+    when satellites != {} or remotes != {} else "the cluster has no satellites"
+    let cib = replica.cluster.cib
+    remotes := { h: n for n, h in replica.cluster.hosts & satellites }
+    awaitingSatellites := true
+    emit SatellitesExpected(
+      satellites,
+      unclean: { n for h, n in remotes where not isClean(cib.nodes[h]) },
+      acting: quorum() or optionsOf(cib).policy == Ignore,
+      wait: time(settings(), "satellite-grace", 20_000) * 1ms,
+      redefined: redefined
+    )
+  }
+
+  /// Sends a command to a host if it is a satellite.
+  routine commandSatellite(host: int, directive: Directive) {
+    if host in remotes { emit CommandSatellite(node: remotes[host], directive: directive) }
+  }
+
+  /// The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
+  on RemoteFound(node, own: theirs) in Acting {
+    let h = replica.cluster.hosts[node]
+    replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)
+    finish({ id for id, s in steps & index.fences where hostOf(s) == Some(h) })
+    requestFencing(fencing - { node })
+    fenced := fenced - { node }
+    emit Reappeared(node)
+    awaitingSatellites := true
+    abortTransition("a satellite has reported its state")
+  }
+
+  /// The satellite's operations in flight are no longer waited for.
+  on RemoteLost(node) in Acting {
+    when node in keys(replica.cluster.hosts) else "the satellite was removed from the CIB"
+    let h = replica.cluster.hosts[node]
+    replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])
+    for _, ids in index.flying {
+      if hostOf(steps[min(ids)]) == Some(h) { finish(ids) }
+    }
+    awaitingSatellites := true
+    abortTransition("a satellite was lost")
+  }
+
+  on RemotesSeen(nodes) in Acting {
+    seen := seen + { n: ring.seq for n in nodes }
+    asOf := asOf + { n: ring.seq for n in nodes }
+  }
+
+  on RemoteResult(node, job, ending) in Acting {
+    recordResult(node, job, ending)
+    afterEvent()
+  }
+
+  on RemoteShutdownRequested(node) in Acting {
+    beginShutdown(node)
+    afterEvent()
+  }
+
+  on Proceed(without) in Acting {
+    when awaitingSatellites or without != inGracePeriod else "transitions are not suspended"
+    if without != inGracePeriod {
+      abortTransition("the satellites in their grace period have changed")
+    }
+    awaitingSatellites := false
+    inGracePeriod := without
+    afterEvent()
+  }
+}

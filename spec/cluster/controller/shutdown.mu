@@ -4,3 +4,48 @@
 /// then submits a `Barrier`. When that is answered, all members have recorded the shutdown, and the daemon exits. If the shutdown is
 /// blocked, the timer `escalation` makes the daemon exit uncleanly.
 
+use policy/values: time
+use cluster/outcomes: withTransientValue
+use cluster/peers: activeIn
+use cluster/messages: SubmitRequest, RequestAnswered, ShutdownEscalated, Drain, booleanValue, shutdownBarrierId
+
+part of Controller {
+  /// The `shutdown-escalation` property.
+  fn patience(): duration = time(settings(), "shutdown-escalation", 1_200_000) * 1ms
+
+  on SubmitRequest(order) {
+    when order == RequestShutdown else "the request is not a shutdown"
+    arm escalation for if activeIn(own) == [] then config.parting else patience()
+  }
+
+  /// Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
+  routine beginShutdown(node: Node) {
+    match get(replica.cluster.hosts, node) {
+      None => if node == self { emit Drain }
+      Some(h) => {
+        setHostHistory(h, withTransientValue(hostHistory(h), "shutdown", Some(booleanValue(true))))
+        abortTransition("a node has asked to shut down")
+        when node == self else "another node shuts down"
+        own := withTransientValue(own, "shutdown", Some(booleanValue(true)))
+        arm escalation for patience()
+      }
+    }
+  }
+
+  /// The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
+  on escalation {
+    if phase == Acting and underWay() {
+      arm escalation
+    } else {
+      emit ShutdownEscalated
+      emit Drain
+    }
+  }
+
+  /// The `shutdownBarrierId` barrier has been answered, so the node can exit.
+  on RequestAnswered(id) {
+    when id == shutdownBarrierId else "the answer is for the runtime"
+    cancel escalation
+    emit Drain
+  }
+}

@@ -3,3 +3,154 @@
 /// A membership change suspends the controller. Once the configuration is synchronised, each member multicasts a `StateReport`. When
 /// the last report is delivered, every member builds the same status section from the reports, and begins to act.
 
+use totem/types: Regular, Transitional
+use votequorum/messages: QuorumChanged
+use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
+use cluster/migration: migratable
+use cluster/peers: absenceOf, fromAbsences, asShutDown, asFenced, asOnline
+use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
+  SatellitesSupported, satellitesOf, ringNodesOf
+
+part of Controller {
+  /// In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
+  on Transitional {
+    suspend()
+    members := {}
+  }
+
+  on Regular(ring: installed, members: all) {
+    suspend()
+    ring := installed
+    members := all
+  }
+
+  routine suspend() {
+    become Waiting
+    reports := {}
+    doubts := {}
+    cancel startupTimeout
+  }
+
+  /// Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
+  /// `SatellitesSupported`.
+  on Synchronized(cluster, changed) {
+    doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
+    configure(cluster, changed)
+    if satellitesOf(cluster) == {} { sendStatusReport() }
+  }
+
+  on SatellitesSupported { sendStatusReport() }
+
+  /// Multicasts this node's status report for the new ring.
+  routine sendStatusReport() {
+    when members != {} else "the ring has ended"
+    let cluster = replica.cluster
+    probeInherited()
+    if since == 0 and size(members) > 1 { since := ring.seq }
+    seen := seen + { n: ring.seq for n in members }
+    for n, h in cluster.hosts & fenced {
+      replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
+    }
+    fenced := {}
+    let cib = replica.cluster.cib
+    let absences = {
+      n: absenceOf(cib.nodes[h], get(asOf, n) ?? 0)
+      for n, h in cluster.hosts - members
+      where cib.nodes[h].peer != None
+    }
+    let mine = MemberStatus(
+      quorate: quorate,
+      fresh: fresh,
+      departed: released,
+      since: since,
+      panics: cib.panics,
+      now: cib.now,
+      own: own,
+      cleanups: get(cleanups, self) ?? {},
+      unprobed: keys(inherited),
+      absences: absences,
+      seen: seen - members
+    )
+    if doubted != {} { emit Announce(msg: InDoubt(ring, resources: doubted)) }
+    emit Announce(msg: StateReport(ring, report: mine))
+  }
+
+  /// Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
+  /// only configured resources, with their current parameters.
+  routine probeInherited() {
+    for job, changed in inherited {
+      if changed or not isConfigured(job, replica.cluster.cib) {
+        inherited := inherited - { job }
+        own := withOutdatedParameters(withPendingOperation(own, job), { job.name })
+        emit Execute(job, action: -1)
+      }
+    }
+  }
+
+  on QuorumChanged(quorate: now) {
+    when now != quorate else "the value is unchanged"
+    quorate := now
+    if self in keys(reports) { emit Announce(msg: HasQuorum(now)) }
+  }
+
+  /// Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
+  routine buildStatus() {
+    become Acting
+    var cib = replica.cluster.cib
+    for n, h in replica.cluster.hosts {
+      if n in members {
+        let node = asOnline(cib.nodes[h], reports[n].own)
+        cib.nodes[h] := if reports[n].departed then asShutDown(node) else node
+      } else {
+        seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])
+        cib.nodes[h] := fromAbsences(
+          cib.nodes[h],
+          [r.absences[n] for _, r in reports where n in keys(r.absences)],
+          seen[n]
+        )
+      }
+    }
+    asOf := seen
+    cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }
+    doubted := doubts
+    doubts := {}
+    cib.now := max([r.now for _, r in reports])
+    cib.panics := exists _, r in reports: r.panics
+    cib.coordinator := get(replica.cluster.hosts, min(members))
+    replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })
+    // The nodes of a starting cluster join one by one, and must not be fenced for being late.
+    awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members
+    if awaitingNodes { arm startupTimeout } else { fresh := false }
+    reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }
+    updateQuorum()
+    afterEvent()
+  }
+
+  /// Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
+  /// because the member may be added later.
+  fn withoutConsumedFields(report: MemberStatus, listed: bool): MemberStatus =
+    report with {
+      fresh: false,
+      panics: false,
+      own: if listed then emptyHistory else report.own,
+      cleanups: {},
+      absences: {},
+      seen: {}
+    }
+
+  /// Writes the ring's quorum to the replica, and aborts the transition.
+  routine updateQuorum() {
+    replica.cluster.cib.quorate := quorum()
+    if quorum() { replica.cluster.cib.panics := true }
+    abortTransition("the membership or quorum has changed")
+    emit Serving(quorate: quorum())
+    awaitSatellites(false)
+  }
+
+  on startupTimeout in Acting {
+    when self == min(members) else "only the member with the lowest id sends this"
+    emit Announce(msg: StartupTimeout)
+  }
+
+  ignore startupTimeout in Waiting because "a new ring was installed meanwhile"
+}

@@ -3,3 +3,280 @@
 /// `afterEvent` runs after each event. If the transition is aborted and its actions have ended, `computeTransition` runs the scheduler.
 /// `advance` then fires the steps whose predecessors have finished. Every member tracks every step, and executes only its own.
 
+use policy/values: time
+use cluster/outcomes: Job, NodeHistory, sameResource, withPendingOperation, withFailuresCleared, withoutHistory,
+  withoutMonitor, busy, cancelsMonitors, outcomesOf
+use cluster/fence-levels: barredOn
+use cluster/fencer: Request
+use cluster/migration: hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations
+use cluster/peers: activeIn, asShutDown, isOnline
+use cluster/progress: indexOf, windowOf, withBegun, withoutStep
+use cluster/reload: outdatedOn, withReloads
+use cluster/remote-grace: asLastReported, independentOf
+use cluster/roster: rosterOf
+use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, promotingAfterProbes, readySteps,
+  unabortable, withoutDoubtfulStarts
+use cluster/ticket-loss: afterOpposites, assumingActive, handsOver, mayRunWithoutTicket, urgentSteps, isVacated
+use cluster/nodelist: RosterChanged
+use cluster/messages: CompareParameters, SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing,
+  Planned, Execute, CancelRecurring, Drain, RemotesSettled, withTransientAttributes, shutdownBarrierId
+
+part of Controller {
+  /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
+  /// at the call, and is not stored.
+  routine abortTransition(reason: text) { aborted := true }
+
+  /// Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
+  routine afterEvent() {
+    replica.place.index := replica.place.index + 1
+    advance()
+    // Only another scheduler run can show what remains after a partial transition, and whether a ticket's resources have stopped.
+    if not underWay() and (partial or idle() and exists _, done in vacant: not done) {
+      abortTransition("another scheduler run is due")
+      advance()
+    }
+    if remotes != {} and idle() { emit RemotesSettled(nodes: online() - members) }
+    emit RosterChanged(roster: rosterOf(replica.cluster.cib, replica.cluster.hosts - toSet(values(remotes)), members))
+  }
+
+  /// Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
+  fn underWay(): bool = index.flying != {} or exists node in replica.cluster.cib.nodes: busy(node)
+
+  /// Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
+  /// Fencing in progress continues across transitions.
+  routine advance() {
+    when not awaitingNodes else "the starting cluster still waits for its nodes"
+    if aborted { fireUnabortable() }
+    when not awaitingSatellites else "satellites have yet to report"
+    if aborted and config.reloads and not underWay() { compareParameters() }
+    if aborted and (not underWay() and comparing == {} or mayRunWithoutTicket(replica.cluster.cib)) {
+      computeTransition()
+    }
+    if aborted {
+      due := {}
+      backlog := {}
+    }
+    when not aborted else "actions are in flight"
+    for h in keys(backlog) { refill(h) }
+    var next = takeReady()
+    while next != [] limit 100_000 {
+      for id in next { admit(id) }
+      next := takeReady()
+    }
+    let actions = fencingIn(steps & index.fences)
+    requestFencing({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
+  }
+
+  /// The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
+  routine takeReady(): list<int> {
+    let next = [id for id, s in steps & (due + index.releases) where isUnblocked(steps, s)]
+    due := {}
+    if next != [] or index.flying != {} or exists id in index.fences: steps[id].begun {
+      return next
+    }
+    return readySteps(steps)
+  }
+
+  fn isFull(host: int): bool = get(index.load, host) ?? 0 >= config.window
+
+  /// Fires a step, or queues it if it needs a slot in a full window.
+  routine admit(id: int) {
+    match windowOf(steps[id].command) {
+      Some(h) where isFull(h) => backlog[h] := append(get(backlog, h) ?? [], id)
+      _ => fire(id)
+    }
+  }
+
+  /// Fires a host's queued steps while its window has free slots.
+  routine refill(host: int) {
+    var rest = backlog[host]
+    while rest != [] and not isFull(host) limit size(backlog[host]) {
+      // A probe that breaks a cycle (see `readySteps`) is queued a second time when the cycle has ended.
+      if rest[0] in steps and not steps[rest[0]].begun { fire(rest[0]) }
+      rest := drop(rest, 1)
+    }
+    backlog := if rest == [] then backlog - { host } else backlog + { host: rest }
+  }
+
+  /// Removes finished steps, and marks their successors as `due`.
+  routine finish(over: set<int>) {
+    for id in over {
+      due := due + (get(index.followers, id) ?? {})
+      index := withoutStep(index, id, steps[id])
+      steps := steps - { id }
+    }
+  }
+
+  fn unblockedLasting(): set<int> =
+    {
+      id
+      for id in unabortableSteps
+      where id in steps and not steps[id].begun and no other in steps[id].after: other in steps
+    }
+
+  /// Fires the `unabortableSteps` steps of an aborted transition.
+  routine fireUnabortable() {
+    while unblockedLasting() != {} limit 10_000 {
+      for id in unblockedLasting() { fire(id) }
+    }
+  }
+
+  /// Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
+  routine compareParameters() {
+    for n, h in replica.cluster.hosts & members - keys(reloadable) - keys(comparing) {
+      let instances = outdatedOn(replica.cluster.cib.nodes[h])
+      if instances != {} {
+        comparing[n] := replica.place
+        if n == self { emit CompareParameters(place: replica.place, instances: instances) }
+      }
+    }
+  }
+
+  /// Passes the set of required fencing to the fence scheduler if it has changed.
+  routine requestFencing(requests: map<Node, Request>) {
+    when requests != fencing else "it goes on"
+    fencing := requests
+    emit FencingNeeded(requests)
+  }
+
+  /// Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
+  /// `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
+  /// a ticket has been lost, and only the urgent steps are taken.
+  routine computeTransition() {
+    partial := underWay()
+    if cleanups != {} and not partial { eraseHistories() }
+    let cluster = withTransientAttributes(replica.cluster, attributes)
+    let away = toSet(values(cluster.hosts & inGracePeriod))
+    var cib = withSafeMigrations(asLastReported(cluster.cib, away))
+    for n, h in cluster.hosts & keys(reloadable) {
+      cib.nodes[h] := withReloads(cib.nodes[h], reloadable[n])
+    }
+    aborted := false
+    let transition = runScheduler(if partial then assumingActive(cib) else cib)
+    let probing = promotingAfterProbes(canonicalSteps(transition))
+    let all = afterOpposites(probing, cib)
+    steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    if away != {} { steps := independentOf(steps, transition.work, away) }
+    if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
+    if not partial { steps := withReprobes(steps, transition.work, doubted) }
+    exposed := doubted != {} and hasUnfenced(all, transition.work)
+    index := indexOf(steps)
+    due := keys(steps)
+    backlog := {}
+    routes := routesOf(steps, transition.work)
+    unabortableSteps := unabortable(steps, transition.work)
+    delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
+    for ticket, done in vacant {
+      vacant[ticket] := not partial and isVacated(transition.work, all, ticket)
+      if vacant[ticket] and not done { emit TicketStopped(ticket) }
+    }
+    if handsOver(transition.work, steps) { partial := true }
+    match place() {
+      None => {
+        barred := { r.name for r in cib.resources }
+        if remotes != {} { emit Planned(transition, host: -1, cluster: cluster) }
+      }
+      Some(h) => {
+        barred := barredOn(transition.work, h)
+        emit Planned(transition, host: h, cluster: cluster)
+      }
+    }
+  }
+
+  fn requestFor(host: int, action: text): Request =
+    Request(
+      name: replica.cluster.cib.nodes[host].name,
+      action: action,
+      timeout: time(settings(), "fencing-timeout", time(settings(), "stonith-timeout", 60_000)),
+      delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
+      barred: barred,
+      succeeded: {}
+    )
+
+  /// A history with the operation of step `id` recorded as pending.
+  fn withPendingStep(before: NodeHistory, id: int, job: Job): NodeHistory =
+    if id in routes then withMigrationRoute(withPendingOperation(before, job), job, routes[id], replica.cluster.cib)
+    else withPendingOperation(before, job)
+
+  /// Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
+  /// `steps` until their result is delivered; all other steps finish at once.
+  routine fire(id: int) {
+    let step = steps[id]
+    let unreachable = match step.command {
+      RunOperation(h, _) => h in remotes and not isOnline(replica.cluster.cib.nodes[h])
+      _ => false
+    }
+    if hostOf(step) == None or unreachable {
+      finish({ id })
+      when not unreachable else "an aborted transition notifies a satellite that was lost meanwhile"
+    } else {
+      steps[id].begun := true
+      withBegun(index, id, step.command)
+    }
+    match step.command {
+      RunOperation(h, job) => {
+        abandonMonitors(h, job)
+        setHostHistory(h, withPendingStep(hostHistory(h), id, job))
+        if h in remotes {
+          commandSatellite(h, BeginJob(job, action: step.action, fatal: isStartFailureFatal()))
+        }
+        if id in routes { doubted := doubted + { job.name } }
+        for n, report in reports {
+          if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
+            reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
+          }
+        }
+        when Some(h) == place() else "another node runs it"
+        own := withPendingStep(own, id, job)
+        inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }
+        emit Execute(job, action: step.action)
+      }
+      CancelOperation(h, job) => {
+        setHostHistory(h, withoutMonitor(hostHistory(h), job))
+        commandSatellite(h, CancelJob(job))
+        when Some(h) == place() else "another node cancels it"
+        own := withoutMonitor(own, job)
+        emit CancelRecurring(job)
+      }
+      ClearFailCount(h, name) => {
+        // Another transition must schedule the actions that these failures prevented.
+        if withFailuresCleared(hostHistory(h), name) != hostHistory(h) { partial := true }
+        setHostHistory(h, withFailuresCleared(hostHistory(h), name))
+        commandSatellite(h, ResetFailCounts(name))
+        if Some(h) == place() { own := withFailuresCleared(own, name) }
+      }
+      DeleteHistory(h, name) => {
+        setHostHistory(h, withoutHistory(hostHistory(h), name))
+        commandSatellite(h, DropHistory(name))
+        if Some(h) == place() { own := withoutHistory(own, name) }
+      }
+      // A migration may still arrive, so the node cannot claim to run nothing. It leaves uncleanly, and will be fenced.
+      ShutDownNode(h) where exposed => if Some(h) == place() {
+        emit ShutdownEscalated
+        emit Drain
+      }
+      ShutDownNode(h) => {
+        replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])
+        commandSatellite(h, Dismiss)
+        when Some(h) == place() else "another node leaves"
+        released := true
+        emit Departing(vacant: activeIn(own) == [] and inherited == {})
+        emit SubmitRequest(id: shutdownBarrierId, order: Barrier)
+      }
+      _ => ignore "pseudo-actions and fencing need no work here"
+    }
+  }
+
+  /// Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
+  /// has matched two instances of an anonymous clone to the same resource on a node.
+  routine abandonMonitors(host: int, job: Job) {
+    when cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0
+      else "no monitor is pending"
+    for command, ids in index.flying {
+      if command is RunOperation(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
+        finish(ids)
+        partial := true
+      }
+    }
+  }
+}

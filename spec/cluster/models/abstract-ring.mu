@@ -2,3 +2,269 @@
 /// synchrony does, and holds the power switches. `RoomPort` connects each member to it, and simulates the fence devices.
 /// `cluster/models/ring-refinement` compares it with Totem.
 
+use totem/types: Ring, SyncDone, Regular
+use votequorum/messages: QuorumChanged
+use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
+use cluster/controller: ReadyToExit
+use cluster/messages: ControllerMessage, Announce, Announced
+use cluster/fence-levels: Device, Level, Topology
+use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentResult
+
+type OrderedMessage as "Said" = { msg as "word": ControllerMessage, from: Node }
+
+message Carry(ring: Ring, msg as "word": ControllerMessage)
+message Ordered(words: list<OrderedMessage>)
+message Formed(ring: Ring, members: set<Node>)
+message Here
+/// `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
+message Welcome(boots: int)
+message Switch(node: Node)
+message Switched(node: Node)
+message KillDaemon
+
+signal Gone(peer: Node)
+signal Booted(boots: int)
+/// The daemon of this node ends.
+signal DaemonExited as "Dark"
+
+/// Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Mend`: the
+/// network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
+signal Part(alone: Node)
+signal Tear(alone: Node)
+signal Mend
+signal Unplug(node: Node)
+signal KillAll
+/// The daemon of this node is killed.
+signal Kill
+
+/// Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
+fn isRound(msg: ControllerMessage): bool =
+  msg is RevisionOffer(_, _, _)
+    or msg is StateReport(_, _)
+    or msg is Applied(_, _)
+    or msg is OverdueSatellites(_, _, _)
+    or msg is StoredAck(_)
+
+/// Forms rings, orders their messages, and holds the power switches of all machines.
+machine Room {
+  config {
+    /// Machines that have a power switch, and are in no ring.
+    outside: set<Node> = {}
+  }
+  durable {
+    highest: int = 0
+  }
+  state {
+    rings: map<Node, Ring> = {}
+    /// For each sender, a message that waits for the rest of its round, and the messages queued behind it.
+    rounds: map<Node, list<ControllerMessage>> = {}
+    dying: set<Node> = {}
+    /// The machines in `config.outside` whose daemon runs.
+    present: set<Node> = {}
+    torn: set<Node> = {}
+    /// Machines that are losing their power, and the fencers that wait for it.
+    switched: map<Node, set<Node>> = {}
+    off: set<Node> = {}
+    boots: map<Node, int> = {}
+  }
+  fn peersOf(node: Node): set<Node> = { n for n, r in rings where r == rings[node] }
+
+  on Here from peer {
+    if peer in off {
+      off := off - { peer }
+      boots[peer] := (get(boots, peer) ?? 0) + 1
+      emit PoweredOn(machine: peer)
+    }
+    send Welcome(boots: get(boots, peer) ?? 0) to peer
+    if peer in config.outside {
+      present := present + { peer }
+    } else {
+      form(keys(rings) + { peer })
+    }
+  }
+  on Gone(peer) {
+    dying := dying - { peer }
+    present := present - { peer }
+    if peer in keys(switched) { powerOff(peer) }
+    if peer in keys(rings) { without(peer) }
+  }
+  on Part(alone) { part(alone) }
+  on Tear(alone) { torn := { alone } }
+  on Mend {
+    when exists a, b in keys(rings): rings[a] != rings[b] else "the network is not partitioned"
+    form(keys(rings))
+  }
+  on KillAll {
+    when forall a, b in keys(rings): rings[a] == rings[b] else "one ring at a time"
+    send KillDaemon to keys(rings)
+    dying := keys(rings)
+    rings := {}
+    rounds := {}
+  }
+  on Switch(node) from peer { switch(node, { peer }) }
+  on Unplug(node) { switch(node, {}) }
+
+  routine switch(node: Node, fencers: set<Node>) {
+    let pending = node in keys(switched) + dying
+    switched[node] := (get(switched, node) ?? {}) + fencers
+    if node in keys(rings) {
+      send KillDaemon to node
+      without(node)
+    } else if node in present {
+      if not pending { send KillDaemon to node }
+    } else if not pending {
+      powerOff(node)
+    }
+  }
+  routine powerOff(node: Node) {
+    off := off + { node }
+    emit PoweredOff(machine: node)
+    send Switched(node) to switched[node] & keys(rings)
+    switched := switched - { node }
+  }
+
+  routine part(alone: Node) {
+    when alone in keys(rings) and size(peersOf(alone)) > 1 else "the node shares a ring with no other node"
+    without(alone)
+    form({ alone })
+  }
+  routine without(node: Node) {
+    let others = peersOf(node) - { node }
+    rings := rings - { node }
+    rounds := rounds - { node }
+    if others != {} { form(others) }
+  }
+  routine form(view: set<Node>) {
+    highest := highest + 1
+    let ring = Ring(rep: min(view), seq: highest)
+    send Formed(ring, members: view) to view
+    rings := rings + { n: ring for n in view }
+    rounds := rounds - view
+  }
+
+  on Carry(ring, msg) from peer {
+    when get(rings, peer) == Some(ring) else "too late: the next ring synchronises again"
+    let view = peersOf(peer)
+    rounds[peer] := append(get(rounds, peer) ?? [], msg)
+    var words: list<OrderedMessage> = []
+    while due(view) != {} limit 100 {
+      let senders = due(view)
+      words := words + [OrderedMessage(msg: rounds[n][0], from: n) for n in senders]
+      rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }
+    }
+    when words != [] else "the round is not complete"
+    if peer in torn {
+      torn := {}
+      send Ordered(words) to peer
+      part(peer)
+    } else {
+      send Ordered(words) to view
+    }
+  }
+  fn due(view: set<Node>): set<Node> {
+    let free = { n for n, queue in rounds & view where not isRound(queue[0]) }
+    return if free == {} and view subset keys(rounds) then view else free
+  }
+}
+
+/// A node's end of the ring, and its fence devices.
+machine RoomPort {
+  config {
+    room: Node
+    quorum: int
+    /// The number of members that must have been in one ring before there is quorum, as with `wait_for_all`.
+    all: int = 0
+    /// The fence device reports its success after a delay.
+    slow: bool = false
+    /// Nodes from which `spare` works, and `switch` does not.
+    unwired: set<Node> = {}
+    topology: Topology = Topology(levels: [], devices: devices)
+  }
+  state {
+    welcomed: bool = false
+    complete: bool = false
+    current: Ring = Ring(rep: self, seq: 0)
+  }
+  timer tells(node: Node) = 1s
+
+  on start { send Here to config.room }
+  on Welcome(boots) {
+    welcomed := true
+    emit Booted(boots)
+  }
+  on Announce(msg) { send Carry(ring: current, msg: msg) to config.room }
+  on Ordered(words) {
+    when welcomed else "the input is for an earlier incarnation"
+    for said in words { emit Announced(msg: said.msg, from: said.from) }
+  }
+  on Formed(ring, members) {
+    when welcomed else "the input is for an earlier incarnation"
+    current := ring
+    emit Regular(ring, members: members)
+    let votes = size(members)
+    complete := complete or votes >= config.all
+    if ring.seq == 1 { emit QuorumsIntersect(always: config.quorum > 1) }
+    emit QuorumChanged(
+      quorate: complete and votes >= config.quorum,
+      members: members,
+      total: votes,
+      quorum: config.quorum,
+      expected: 2 * config.quorum - 1
+    )
+    emit SyncDone(ring)
+  }
+
+  on QueryTopology(node) { emit TopologyResult(node, topology: config.topology) }
+  on CallFenceAgent(device, node, action) {
+    if device == "switch" and action != "on" and self not in config.unwired {
+      send Switch(node) to config.room
+    } else {
+      emit FenceAgentResult(
+        device: device,
+        node: node,
+        done: device == "foreign" and action != "list" or device == "spare" and self in config.unwired
+      )
+    }
+  }
+  on Switched(node) {
+    when welcomed else "the input is for an earlier incarnation"
+    if config.slow {
+      arm tells(node)
+    } else {
+      emit FenceAgentResult(device: "switch", node: node, done: true)
+    }
+  }
+  on tells(node) { emit FenceAgentResult(device: "switch", node: node, done: true) }
+
+  on KillDaemon { end() }
+  on Kill { end() }
+  on ReadyToExit { end() }
+  routine end() {
+    when welcomed else "the input is for an earlier incarnation"
+    emit DaemonExited
+  }
+}
+
+/// The device `switch` works. `broken` always fails. `foreign` has no host list and is wired to another machine, which it reboots with
+/// success.
+const working: Device = Device(
+  name: "switch",
+  check: None,
+  listed: Some(true),
+  actions: None,
+  elsewhere: false,
+  unfences: false
+)
+const devices: list<Device> = [
+  working with { name: "broken" },
+  working with { name: "foreign", listed: None, actions: Some({ "list" }) },
+  working
+]
+
+const twoSupplies: Topology = Topology(
+  levels: [Level(index: 1, selector: "", byName: true, devices: ["spare", "switch"])],
+  devices: [working with { name: "spare" }, working]
+)
+const outdatedList: Topology = Topology(levels: [], devices: [working with { name: "foreign" }, working])
+
+stack Rooms = Room

@@ -2,17 +2,19 @@
 
 use cluster/properties: ActiveOnce, FreshScores, PromotedByScore, ScoreRequested
 use policy/cib: Promotion
-use cluster/controller: Announced, Cluster, Controller, Run
+use cluster/controller: Controller
+use cluster/messages: Announced, Cluster, RunAgent
 use cluster/attribute-values: AttributeUpdate, AttributeValue
 use cluster/attributes: Attributes, UpdateAttribute
 use cluster/executor: Executor
 use cluster/fence-levels: Topology
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
-use cluster/outcomes: raised
+use cluster/outcomes: valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, sized
-use cluster/models/world: RoomPort, FragileDisk, Trials, Rooms, Gone, Dark, Kill, Part, Mend, working
+use cluster/models/world: FragileDisk, Trials
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, Part, Mend, working
 
 signal SetScore(node: Node)
 signal SetPing(private: bool)
@@ -20,7 +22,7 @@ signal SetPing(private: bool)
 fn unscored(given: Cluster): Cluster =
   given with { cib: given.cib with { nodes: [n with { promotions: [] } for n in given.cib.nodes] } }
 
-fn one(): AttributeValue = AttributeValue(exact: "1", parsed: raised)
+fn one(): AttributeValue = AttributeValue(exact: "1", parsed: valueOne)
 
 /// Simulates the agents' calls of `crm_master` and `attrd_updater`.
 machine AttributeCalls {
@@ -46,7 +48,7 @@ machine AttributeCalls {
   on SetPing(private) {
     update(AttributeUpdate(node: self, name: "pingd", assignment: Assign(one()), private: private, dampen: Some(5s)))
   }
-  on Run(job) {
+  on RunAgent(job) {
     if job.task == "promote" { emit PromotedByScore(resource: job.name) }
     if job.task == "start" and config.atStart { score(self) }
     when job.notifies is Some(key) and key.moment == "post" else "the operation is not a post-notification"
@@ -79,7 +81,7 @@ model AttributeRules {
         and a.Controller.phase == Acting
         and a.Controller.quorate
         and a.steps == {}
-        and not a.stale
+        and not a.aborted
         and a.replica == b.replica
   always agreed:
     forall a, b in members:
@@ -90,7 +92,7 @@ model AttributeRules {
 /// A node gets its score from itself or its peer, while its daemon restarts.
 model ScoreRestart of AttributeRules {
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator SetScore(node in { 1 }) at members <= 1
     operator Kill at members <= 1

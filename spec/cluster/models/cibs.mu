@@ -2,7 +2,7 @@
 
 use policy/cib: Cib, NodeEntry, Operation, Promotion, ResourceEntry, Ticket
 use policy/values: Block, Rule, Value
-use cluster/controller: Cluster
+use cluster/messages: Cluster
 
 const whenever: Rule = Known(true)
 fn value(t: text, truth: bool?, ms: int?): Value =

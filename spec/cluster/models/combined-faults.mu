@@ -4,10 +4,10 @@
 /// Models with restarts bound the number of rings, because a node that always returns before the fence device acts is fenced for ever.
 
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
-use cluster/models/cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck,
-  unpromoted
-use cluster/models/world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Tear, Mend, Unplug, Kill, KillAll,
-  LoseDisk, Fail, Command, Wish, web, primary, twoSupplies, outdatedList
+use cluster/models/cibs: sized, bare, promotable, frozen, inMaintenance, withDisabled, withOption
+use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequest, web, primary
+use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Unplug, Kill, KillAll, twoSupplies,
+  outdatedList
 
 model ClusterGuarantees {
   nodes members: 3 of Controlled {
@@ -26,158 +26,13 @@ model ClusterGuarantees {
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
 }
 
-/// A pair splits, one or both halves accept a change, and the halves merge.
-model PairChanges of ClusterGuarantees {
-  nodes members: 2 {
-    RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: bare(2) },
-    Console { base: bare(2) }
-  }
-  world {
-    operator Part(alone in { 2 }) at room <= 1
-    operator Mend at room <= 1
-    operator Command(wish in { Replace }) at members <= 2
-  }
-  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
-  always textKept:
-    forall a, b in members:
-      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
-        implies b.replica.cluster.source != ""
-  sometimes conflict: exists n in members: n.discarded != []
-  within oneRequest: sum([size(n.pending) for n in members where n.up]) <= 1
-  expect holds, distinct 22_309
-}
-
-/// One node of a pair is fenced, misses a change and returns.
-model PairReturns of ClusterGuarantees {
-  nodes members: 2 {
-    RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: sized(2) },
-    Console { base: sized(2) }
-  }
-  world {
-    gone after Dark
-    restarts
-    operator Part(alone in { 2 }) at room <= 1
-    operator Command(wish in { Replace }) at { 1 } <= 1
-  }
-  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
-  always textKept:
-    forall a, b in members:
-      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
-        implies b.replica.cluster.source != ""
-
-  expect holds, distinct 10_979
-}
-
-/// A change reaches only the node that submitted it, and the majority accepts another change.
-model ClusterTornChange of ClusterGuarantees {
-  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
-  world {
-    operator Tear(alone in { 1 }) at room <= 1
-    operator Mend at room <= 1
-    operator Command(wish in { Replace }) at { 1, 2 } <= 2
-  }
-  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
-  always textKept:
-    forall a, b in members:
-      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
-        implies b.replica.cluster.source != ""
-
-  within inTurn:
-    size(1.wishes) <= 1
-      and size(2.wishes) <= 1
-      and (2.pending == {} or 2.Controller.members == { 2, 3 })
-      and (1.pending == {} or 4.torn != {} or 4.highest > 3)
-  expect holds, distinct 11_768
-}
-
-/// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.
-model ClusterLostDisk of ClusterGuarantees {
-  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
-  world {
-    gone after Dark
-    restarts
-    operator Part(alone in { 3 }) at room <= 1
-    operator Kill at { 1 } <= 1
-    operator LoseDisk(blank in { true, false }) at { 2 } <= 1
-    operator Command(wish in { Replace }) at { 1 } <= 1
-  }
-  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
-  always textKept:
-    forall a, b in members:
-      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
-        implies b.replica.cluster.source != ""
-
-  within inTurn:
-    if 1.acknowledged == {} then 1.up and 2.up and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
-    else 2.up or not 1.up
-  expect holds, distinct 61_062
-}
-
-/// Parameters change while the resource is started, promoted or demoted.
-model ChangeInFlight of ClusterGuarantees {
-  nodes members: 1 {
-    RoomPort { room: 2, quorum: 1 },
-    Controller { initial: promotable(sized(1), false) },
-    Console { base: promotable(sized(1), false) }
-  }
-  world {
-    operator Command(wish in { Redefine }) at members <= 2
-  }
-  always takesEffect: 1.idle implies not 1.redefined
-  expect holds, distinct 116
-}
-
-/// A wrong parameter is corrected. The transition that clears the failure still includes the ban that the failure caused.
-model ChangeCorrects of ChangeInFlight {
-  nodes members { Trials { misconfigured: true } }
-  always takesEffect: 1.idle implies not 1.redefined
-  sometimes starts: 1.active
-  expect holds, distinct 73
-}
-
-/// One change requires both a reload and a demotion.
-model ChangeDemotes of ChangeInFlight {
-  nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Controller { reloads: true } }
-  always takesEffect: 1.idle implies not 1.redefined
-  sometimes demoted: Redefine in 1.acknowledged and 1.idle and 1.active and not 1.Trials.promoted
-  expect holds, distinct 89
-}
-
-/// A cleanup and a change of parameters arrive in any order while actions are in flight.
-model CleanupInFlight of ChangeInFlight {
-  world {
-    operator Command(wish in { Redefine, Cleanup }) at members <= 3
-  }
-  always eventually idles: 1.idle
-  expect holds, distinct 2_298
-}
-
-/// Standby outlasts a restart.
-model PairStandby of ClusterGuarantees {
-  nodes members: 2 {
-    RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: sized(2) },
-    Console { base: sized(2) }
-  }
-  world {
-    gone after Dark
-    restarts
-    operator KillAll at room <= 1
-    operator Command(wish in { Standby }) at { 1 } <= 1
-  }
-  always staysInStandby: Standby in 1.acknowledged and 1.up and 1.idle implies 1 not in placesOf(ActiveOnce.active, web)
-  expect holds, distinct 5_988
-}
-
 // ---------------------------------------------------------------- daemons and machines
 
 /// A single node undergoes any three faults and commands.
 model SingleNode of ClusterGuarantees {
   nodes members: 1 { RoomPort { room: 2, quorum: 1 }, Controller { initial: sized(1) }, Console { base: sized(1) } }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at members <= 2
     operator Unplug(node in { 1 }) at room <= 1
@@ -196,7 +51,7 @@ model PairFaults of ClusterGuarantees {
     Console { base: sized(2) }
   }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at members <= 1
     operator Unplug(node in { 1 }) at room <= 1
@@ -226,7 +81,7 @@ model PairWindow of PairFaults {
 /// All daemons are killed while the resource keeps running, and restart in any order.
 model ClusterRestartsAll of ClusterGuarantees {
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator KillAll at room <= 1
   }
@@ -243,7 +98,7 @@ model PairMaintenance of ClusterGuarantees {
     Console { base: sized(2) }
   }
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Command(wish in { Maintain, Resume, Shutdown }) at members <= 3
   }
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
@@ -255,7 +110,7 @@ model PairMaintenance of ClusterGuarantees {
 /// A shutdown waits for a stop, however slow, and no node is fenced.
 model ClusterShutdown of ClusterGuarantees {
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Command(wish in { Shutdown }) at { 1 } <= 1
   }
   always notFenced: FencedIsOff.off == {}
@@ -272,7 +127,7 @@ model PairRejoins of ClusterGuarantees {
     Console { base: sized(2) }
   }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Command(wish in { Shutdown }) at { 1 } <= 1
     operator Tear(alone in { 1, 2 }) at room <= 1
@@ -301,7 +156,7 @@ model PairRejoins of ClusterGuarantees {
 model ClusterOneFencer of ClusterGuarantees {
   nodes members { RoomPort { unwired: { 2 } } }
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
@@ -326,7 +181,7 @@ model ClusterDisabledDevice of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Kill at { 1 } <= 1
   }
   sometimes moves: 2.Trials.active
@@ -342,7 +197,7 @@ model PairPromotes of ClusterGuarantees {
     Console { base: promotable(sized(2), false) }
   }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at { 1 } <= 1
     operator Part(alone in { 2 }) at room <= 1
@@ -363,7 +218,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at { 2 } <= 1
   }
@@ -378,7 +233,7 @@ model PairOrphan of ClusterGuarantees {
     Console { base: bare(2) }
   }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at { 1 } <= 1
     operator Command(wish in { Replace }) at { 2 } <= 1
@@ -409,7 +264,7 @@ model FrozenProbe of ClusterGuarantees {
     Trials { broken: { "monitor" } }
   }
   nodes room: 1 of Rooms
-  begins settled: 1.waits
+  begins settled: 1.awaitingNodes
   always eventually idles: 1.idle
   expect holds, distinct 10
 }
@@ -429,107 +284,4 @@ model PairFailingNotify of ClusterGuarantees {
   always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
   expect holds, distinct 1_197
-}
-
-/// A lease that is not renewed expires, even if the node that requested it is lost.
-model PairLease of ClusterGuarantees {
-  nodes members: 2 {
-    RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: ticketed(sized(2), "stop") },
-    Console { base: ticketed(sized(2), "stop") }
-  }
-  world {
-    gone after Dark
-    operator Command(wish in { Lease }) at { 2 } <= 1
-    operator Unplug(node in { 2 }) at room <= 1
-  }
-  leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 1_315
-}
-
-/// The stop after a lost ticket does not wait for an unrelated action.
-model LeaseBesideStuck of ClusterGuarantees {
-  nodes members: 1 {
-    RoomPort { room: 2, quorum: 1 },
-    Controller { initial: ticketed(sized(1), "stop") },
-    Console { base: withStuck(ticketed(sized(1), "stop")) }
-  }
-  world {
-    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
-  }
-  leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 311
-}
-
-/// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
-model LeaseDeadman of LeaseBesideStuck {
-  nodes members {
-    Controller { initial: ticketed(sized(1), "fence") },
-    Trials { broken: { "stop" } },
-    Console { base: withStuck(ticketed(sized(1), "fence")) }
-  }
-  world {
-    gone after Dark
-    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
-  }
-
-  expect holds, distinct 268
-}
-
-/// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.
-model LeaseUnprobed of LeaseBesideStuck {
-  nodes members: 2 {
-    RoomPort { room: 3, all: 2, unwired: { 1, 2 } },
-    Controller { initial: ticketed(sized(2), "stop") },
-    Console { base: withStuck(ticketed(sized(2), "stop")) }
-  }
-  world {
-    gone after Dark
-    restarts
-    operator Command(wish in { Lease, Replace }) at { 2 } <= 2
-    operator Kill at { 1 } <= 1
-  }
-  within inTurn:
-    size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
-  expect holds, distinct 10_492
-}
-
-/// A grant is not restored from disk.
-model GrantAfterReboot of ClusterGuarantees {
-  nodes members: 1 {
-    RoomPort { room: 2, quorum: 1 },
-    Controller { initial: ticketed(sized(1), "stop") },
-    Console { base: ticketed(sized(1), "stop") }
-  }
-  world {
-    gone after Dark
-    restarts
-    operator Command(wish in { Grant }) at { 1 } <= 1
-    operator Unplug(node in { 1 }) at room <= 1
-  }
-  always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds, distinct 114
-}
-
-/// A site reports a revoked ticket as vacant only when its resources have stopped, even if a stop fails or a daemon dies.
-model PairRevokes of ClusterGuarantees {
-  nodes members: 2 of Controlled {
-    RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: ticketed(sized(2), "stop") }
-  }
-  nodes room: 1 of Rooms
-  world {
-    gone after Dark
-    restarts
-    operator Command(wish in { Grant, Revoke }) at { 2 } <= 2
-    operator Kill at { 1 } <= 1
-    operator Fail at { 1 } <= 1
-    faults <= 3
-  }
-  within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
-  always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
-  sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 37_624
 }

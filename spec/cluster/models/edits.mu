@@ -2,12 +2,12 @@
 
 use votequorum/messages: QuorumChanged
 use cluster/properties: ChangesKept
-use cluster/controller: Ask, Answer, FirstCib, Serving, Synchronized
-use cluster/edits: Content, Edit, Remark
+use cluster/messages: SubmitRequest, RequestAnswered, FirstCib, Serving, Synchronized
+use cluster/edits: Content, Edit, EditDescription
 use cluster/replication: CibStore, Replicator, SaveCib, Stale
 use cluster/revisions: Revision
 use cluster/models/cibs: bare
-use cluster/models/world: RoomPort, Rooms, Gone, Part
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part
 
 signal Write
 
@@ -37,8 +37,8 @@ machine Writer {
     when baseEpoch == None and read != [] else "it has written, or has nothing to edit"
     baseEpoch := Some(read[0].epoch)
     let content: Content = Rewritten(source: if self == 1 then "first" else "second")
-    let remark = Remark(at: 0, summary: "", undo: "", bytes: 0)
-    emit Ask(
+    let remark = EditDescription(at: 0, summary: "", undo: "", bytes: 0)
+    emit SubmitRequest(
       id: 1,
       order: Revise(
         edit: Edit(token: "", base: read[0], content: content, changed: {}, resolves: false, remark: remark)
@@ -46,7 +46,7 @@ machine Writer {
     )
   }
   on Stale { verdict := Outdated }
-  on Answer(done) {
+  on RequestAnswered(done) {
     if verdict == Open { verdict := if done then Written else Unconfirmed }
   }
 }

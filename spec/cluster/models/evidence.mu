@@ -5,8 +5,9 @@ use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, withinLimit
 use policy/unpack/resources: promotions
 use policy/state: Work, topOf
-use cluster/controller: Announced, Finished, FirstCib, Obey, Planned, Released
-use cluster/fencer: Shoot, FencingOver
+use cluster/controller: ReadyToExit
+use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned
+use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/remote-executor: RemoteStarted
 
 /// How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
@@ -64,7 +65,7 @@ monitor RecordedActivity {
     when msg is Fenced(target, done, _) and done else "the input does not report a fenced node"
     clear(target)
   }
-  on Obey(order) at node {
+  on ApplyRequest(order) at node {
     when order is ConfirmFenced(target) else "the input does not report a fenced node"
     clear(target)
   }
@@ -85,7 +86,7 @@ monitor RecordedFencing {
   on Planned(transition) at node {
     isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"
   }
-  on Shoot(node: target, action) at node {
+  on CallFenceAgent(node: target, action) at node {
     if action in { "reboot", "off" } { targets := targets + { target } }
   }
   on FencingOver(node: target, done) at node {
@@ -104,5 +105,5 @@ monitor RecordedFencing {
   on Finished(job, ending) at node {
     assert runsNothing: node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }
   }
-  on Released at node { assert neverExits: node not in keys(survivors) }
+  on ReadyToExit at node { assert neverExits: node not in keys(survivors) }
 }

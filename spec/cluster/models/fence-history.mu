@@ -1,11 +1,11 @@
 /// The fencing history of three nodes, limited to one success and one failure.
 
 use totem/types: Regular, SyncDone
-use cluster/controller: Announce, Announced
+use cluster/messages: Announce, Announced
 use cluster/fence-history: FenceHistory, DateEvent, EventDated
 use cluster/fence-scheduler: FencingFailed
 use cluster/fencer: FencingOver
-use cluster/models/watchdog: CastWord, GotWord
+use cluster/models/watchdog: MulticastMessage, DeliverMessage
 
 /// An attempt of this node to fence ends, with success or failure.
 signal Conclude(done: bool)
@@ -18,8 +18,8 @@ machine Chronicler {
     view := members
     emit SyncDone(ring)
   }
-  on Announce(msg) { emit CastWord(payload: msg) }
-  on GotWord(payload, from) { emit Announced(msg: payload, from: from) }
+  on Announce(msg) { emit MulticastMessage(payload: msg) }
+  on DeliverMessage(payload, from) { emit Announced(msg: payload, from: from) }
   on Conclude(done) {
     if done {
       emit FencingOver(node: 1, action: "reboot", done: true, succeeded: {})
@@ -35,7 +35,7 @@ stack Chroniclers = Chronicler, FenceHistory
 model FenceHistories {
   nodes 3 of Chroniclers { FenceHistory { most: 1 } }
   world {
-    views Regular, CastWord, GotWord
+    views Regular, MulticastMessage, DeliverMessage
     partitions <= 1
     reboots <= 1
     operator Conclude(done in { true, false }) at any node <= 3

@@ -4,8 +4,9 @@
 use totem/types: Ring, Regular
 use cluster/properties: FencedIsOff, PoweredOff, PoweredOn
 use cluster/fence-levels: Level, Topology
-use cluster/models/world: working
-use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, Survey, Surveyed, Shoot, Shot
+use cluster/models/abstract-ring: working
+use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, QueryTopology, TopologyResult,
+  CallFenceAgent, FenceAgentResult
 
 /// Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
 signal Flap
@@ -45,16 +46,16 @@ machine Switches {
       )
     }
   }
-  on Survey(node) {
+  on QueryTopology(node) {
     let board = Level(index: 1, selector: "b", byName: true, devices: ["board"])
     let levels = [board with { index: 2, devices: ["left", "right"] }, board]
-    emit Surveyed(
+    emit TopologyResult(
       node,
       topology: Topology(levels: levels, devices: [working with { name: d } for d in ["left", "right", "board"]])
     )
   }
 
-  on Shoot(device, action) {
+  on CallFenceAgent(device, action) {
     called := device
     worked := true
     arm acts(action)
@@ -67,7 +68,7 @@ machine Switches {
     }
     arm answers
   }
-  on answers { emit Shot(device: called, node: 2, done: worked) }
+  on answers { emit FenceAgentResult(device: called, node: 2, done: worked) }
   on FencingOver(done) { believed := done }
 }
 
@@ -77,10 +78,10 @@ monitor Levels {
   state {
     boardFailed: bool = false
   }
-  on Shot(device, done) at node {
+  on FenceAgentResult(device, done) at node {
     if device == "board" { boardFailed := not done }
   }
-  on Shoot(device) at node { assert lowestFirst: device == "board" or boardFailed }
+  on CallFenceAgent(device) at node { assert lowestFirst: device == "board" or boardFailed }
 }
 
 model FencerLevels {
@@ -129,12 +130,15 @@ machine SupplyClient {
     emit FencingWanted(node: 3, request: request)
   }
   on Merge { emit Regular(ring: Ring(rep: 1, seq: 1), members: { 1, 2, 3 }) }
-  on Survey(node) {
+  on QueryTopology(node) {
     let level = Level(index: 1, selector: "c", byName: true, devices: ["left", "right"])
-    emit Surveyed(node, topology: Topology(levels: [level], devices: [working with { name: d } for d in level.devices]))
+    emit TopologyResult(
+      node,
+      topology: Topology(levels: [level], devices: [working with { name: d } for d in level.devices])
+    )
   }
-  on Shoot(device, action) { send SwitchSupply(device, action: action) to 3 }
-  on SupplySwitched(device) { emit Shot(device: device, node: 3, done: true) }
+  on CallFenceAgent(device, action) { send SwitchSupply(device, action: action) to 3 }
+  on SupplySwitched(device) { emit FenceAgentResult(device: device, node: 3, done: true) }
 }
 
 stack SupplyFencers = Fencer, SupplyClient

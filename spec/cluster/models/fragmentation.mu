@@ -1,7 +1,7 @@
 /// Fragmented controller messages, with interrupted membership changes.
 
 use totem/types: Deliver, Multicast, Regular, Ring
-use cluster/controller: Announce, Announced, Place
+use cluster/messages: Announce, Announced, SequenceNumber
 use cluster/stacks: ControllerWords
 
 /// Multicasts one message on each ring. Both of its fragments contain the ring id, so a mixture of two messages is detected.
@@ -17,7 +17,7 @@ machine Announcer {
     current := Some(ring)
     together := members
     heard := {}
-    emit Announce(msg: Expired(ring, ticket: "", place: Place(ring: ring, index: 0)))
+    emit Announce(msg: Expired(ring, ticket: "", place: SequenceNumber(ring: ring, index: 0)))
   }
   on Announced(msg, from) {
     match msg {

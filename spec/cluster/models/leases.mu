@@ -1,2 +1,109 @@
 /// Checks tickets within one site: the dependent resources stop when a lease expires or the ticket is revoked.
 
+use cluster/models/cibs: sized, ticketed, withStuck
+use cluster/models/world: Controlled, Fail, Command, OperatorRequest
+use cluster/models/abstract-ring: Rooms, DaemonExited, Unplug, Kill
+use cluster/models/combined-faults: ClusterGuarantees
+
+/// A lease that is not renewed expires, even if the node that requested it is lost.
+model PairLease of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: ticketed(sized(2), "stop") },
+    Console { base: ticketed(sized(2), "stop") }
+  }
+  world {
+    gone after DaemonExited
+    operator Command(wish in { Lease }) at { 2 } <= 1
+    operator Unplug(node in { 2 }) at room <= 1
+  }
+  leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
+  sometimes runs: ActiveOnce.active != {}
+  expect holds, distinct 1_315
+}
+
+/// The stop after a lost ticket does not wait for an unrelated action.
+model LeaseBesideStuck of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(sized(1), "stop") },
+    Console { base: withStuck(ticketed(sized(1), "stop")) }
+  }
+  world {
+    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
+  }
+  leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
+  sometimes runs: ActiveOnce.active != {}
+  expect holds, distinct 311
+}
+
+/// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
+model LeaseDeadman of LeaseBesideStuck {
+  nodes members {
+    Controller { initial: ticketed(sized(1), "fence") },
+    Trials { broken: { "stop" } },
+    Console { base: withStuck(ticketed(sized(1), "fence")) }
+  }
+  world {
+    gone after DaemonExited
+    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
+  }
+
+  expect holds, distinct 268
+}
+
+/// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.
+model LeaseUnprobed of LeaseBesideStuck {
+  nodes members: 2 {
+    RoomPort { room: 3, all: 2, unwired: { 1, 2 } },
+    Controller { initial: ticketed(sized(2), "stop") },
+    Console { base: withStuck(ticketed(sized(2), "stop")) }
+  }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Command(wish in { Lease, Replace }) at { 2 } <= 2
+    operator Kill at { 1 } <= 1
+  }
+  within inTurn:
+    size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
+  expect holds, distinct 10_492
+}
+
+/// A grant is not restored from disk.
+model GrantAfterReboot of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(sized(1), "stop") },
+    Console { base: ticketed(sized(1), "stop") }
+  }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Command(wish in { Grant }) at { 1 } <= 1
+    operator Unplug(node in { 1 }) at room <= 1
+  }
+  always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
+  expect holds, distinct 114
+}
+
+/// A site reports a revoked ticket as vacant only when its resources have stopped, even if a stop fails or a daemon dies.
+model PairRevokes of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: ticketed(sized(2), "stop") }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after DaemonExited
+    restarts
+    operator Command(wish in { Grant, Revoke }) at { 2 } <= 2
+    operator Kill at { 1 } <= 1
+    operator Fail at { 1 } <= 1
+    faults <= 3
+  }
+  within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
+  always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
+  sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
+  expect holds, distinct 37_624
+}

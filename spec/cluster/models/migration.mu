@@ -1,14 +1,16 @@
 /// Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
 
 use cluster/properties: PoweredOff, PoweredOn
-use cluster/controller: Cluster, Controller, Planned, Run, Ended
+use cluster/controller: Controller
+use cluster/messages: Cluster, Planned, RunAgent, AgentExited
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
-use cluster/outcomes: Ending, Job
+use cluster/outcomes: AgentResult, Job
 use cluster/replication: Replicator
 use cluster/models/cibs: set, sized, trial, value
-use cluster/models/world: Room, RoomPort, FragileDisk, Console, Command, Wish, Gone, Dark, Part, Tear, Kill, Fail
+use cluster/models/world: FragileDisk, Console, Command, OperatorRequest, Fail
+use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Tear, Kill
 
 message GuestCall(job: Job, target: Node)
 message GuestResult(job: Job, code: int)
@@ -70,7 +72,7 @@ machine GuestAgent {
     let assigned = { r.place for r in transition.work.resources where r.sort == Primitive }
     target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self
   }
-  on Run(job) {
+  on RunAgent(job) {
     if job.task == "migrate_to" {
       arm copies(job)
     } else {
@@ -78,7 +80,9 @@ machine GuestAgent {
     }
   }
   on copies(job) { send GuestCall(job, target: target) to config.room }
-  on GuestResult(job, code) { emit Ended(job, ending: Ending(status: 0, code: code, at: 0)) }
+  on GuestResult(job, code) {
+    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
+  }
 }
 
 stack GuestHost = RoomPort, FragileDisk, Replicator, FenceScheduler, Fencer, Controller, Executor, GuestAgent, Console
@@ -108,7 +112,7 @@ model Migration {
 /// The source is cut off at any point, and continues until it is fenced.
 model MigrationSourceLost of Migration {
   world {
-    gone after Dark
+    gone after DaemonExited
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
@@ -117,7 +121,7 @@ model MigrationSourceLost of Migration {
 
 model MigrationTargetLost of Migration {
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
   expect holds, distinct 32_636
@@ -135,7 +139,7 @@ model MigrationFails of Migration {
 /// The ring breaks when the request has reached only the source, which begins a migration that no other node knows of.
 model MigrationUnseen of Migration {
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Tear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
@@ -175,7 +179,7 @@ fn guestClone(count: int): Cluster {
 model MigrationOfClone of Migration {
   nodes members { Controller { initial: guestClone(3) } }
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Command(wish in { Standby }) at 2 <= 1
     operator Kill at 3 <= 1
   }
@@ -197,7 +201,7 @@ model MigrationOfCloneProbed of MigrationOfClone {
     GuestAgent { room: 3 }
   }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at 1 <= 1
   }

@@ -3,17 +3,18 @@
 
 use totem/types: Ring, Regular, SyncDone
 use votequorum/messages: QuorumChanged
-use cluster/outcomes: Ending
+use cluster/outcomes: AgentResult
 use cluster/fencer: FencingWanted, FencingOver
-use cluster/controller: Cluster, Controller, CibWord, Announce, Announced, Run, Ended
-use cluster/nodelist: Nodelist, Listing, Relisted, ShareNodelist, Amend, PeersAre, Deferred
+use cluster/controller: Controller
+use cluster/messages: Cluster, ControllerMessage, Announce, Announced, RunAgent, AgentExited
+use cluster/nodelist: Nodelist, Listing, Relisted, ShareNodelist, AmendNodes, PeersChanged, Deferred
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/fence-scheduler: FenceScheduler
 use cluster/models/cibs: trial, trialNode
 
 /// The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
-type Carried = Highest(seq: int) | Word(msg as "word": CibWord)
+type Carried = Highest(seq: int) | Word(msg as "word": ControllerMessage)
 signal View(ring: Ring, members: set<Node>)
 signal Multicast(payload: Carried)
 signal Deliver(payload: Carried, from: Node)
@@ -64,7 +65,9 @@ machine Surroundings {
       }
     }
   }
-  on Run(job) { emit Ended(job, ending: Ending(status: 0, code: job.expected, at: 0)) }
+  on RunAgent(job) {
+    emit AgentExited(job, ending: AgentResult(status: 0, code: job.expected, at: 0))
+  }
   on FencingWanted(node) {
     lost := lost + { node }
     arm fences
@@ -121,7 +124,7 @@ monitor NodelistLaws {
     assert onlyOnChange: node in prompted
     prompted := prompted - { node }
   }
-  on Amend(added, removed) at node {
+  on AmendNodes(added, removed) at node {
     // NL1, NL5: an added node is listed and is a member of the ring, even if it has been in the CIB before.
     assert listedAndSeen:
       forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids
@@ -139,8 +142,8 @@ monitor NodelistLaws {
 /// NL10: without `dynamic: 1`, the machine has no effect.
 monitor Silence {
   on ShareNodelist at node { assert sharesNothing: false }
-  on Amend at node { assert amendsNothing: false }
-  on PeersAre at node { assert keepsPeers: false }
+  on AmendNodes at node { assert amendsNothing: false }
+  on PeersChanged at node { assert keepsPeers: false }
   on Deferred at node { assert warnsOfNothing: false }
 }
 
@@ -178,7 +181,7 @@ model NodelistEdits of NodelistRules {
     }
     operator Edited(edit in { With, Without, Newer, Blank, Broken }) at old <= 2
   }
-  begins calm: forall n in nodes: n.Controller.phase == Acting and not n.waits and n.steps == {}
+  begins calm: forall n in nodes: n.Controller.phase == Acting and not n.awaitingNodes and n.steps == {}
   sometimes removed: NodelistLaws.removals
   sometimes addedAgain: NodelistLaws.removals and forall n in nodes: 3 in keys(n.replica.cluster.hosts)
   sometimes mismatch: get(1.obstacles, 3) == Some(Mismatch)

@@ -2,13 +2,14 @@
 
 use policy/cib: ResourceEntry
 use policy/values: Value
-use cluster/outcomes: Job, Ending
-use cluster/recovery: Notice
-use cluster/controller: Cluster, Controller, Announce, Run, Ended, Settles, Ask
+use cluster/outcomes: Job, AgentResult
+use cluster/recovery: RecoveryHint
+use cluster/controller: Controller
+use cluster/messages: Cluster, Announce, RunAgent, AgentExited, SettlingRequested, SubmitRequest
 use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
-use cluster/models/world: RoomPort, Rooms, Gone
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone
 
 /// Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
 /// `StepBack`: this node goes into standby.
@@ -27,7 +28,7 @@ machine GroupAgents {
   }
   state {
     active: set<text> = {}
-    told: map<text, Notice> = {}
+    told: map<text, RecoveryHint> = {}
     /// Resources whose last hint announced a local start that has not been attempted yet.
     expecting: set<text> = {}
     broken: bool = false
@@ -35,7 +36,7 @@ machine GroupAgents {
   }
   timer works(job: Job) = 100ms
 
-  on Run(job, notice) {
+  on RunAgent(job, notice) {
     if job.task == "start" { expecting := expecting - { job.name } }
     match notice {
       None => ignore "the operation is not a stop"
@@ -56,10 +57,12 @@ machine GroupAgents {
     if not fails {
       active := if job.task == "start" then active + { job.name } else active - { job.name }
     }
-    if job.task == "stop" and job.name in config.settling { emit Settles(job) }
+    if job.task == "stop" and job.name in config.settling { emit SettlingRequested(job) }
     end(job, if fails then 1 else 0)
   }
-  routine end(job: Job, code: int) { emit Ended(job, ending: Ending(status: 0, code: code, at: 0)) }
+  routine end(job: Job, code: int) {
+    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
+  }
 
   on BaseDies {
     when "base" in active else "it does not run"
@@ -67,8 +70,8 @@ machine GroupAgents {
     deaths := deaths + 1
   }
   on BaseBreaks { broken := true }
-  on Forgive { emit Ask(id: 1, order: CleanUp(resource: "base")) }
-  on StepBack { emit Ask(id: 2, order: SetStandby(node: self, on: true)) }
+  on Forgive { emit SubmitRequest(id: 1, order: CleanUp(resource: "base")) }
+  on StepBack { emit SubmitRequest(id: 2, order: SetStandby(node: self, on: true)) }
 }
 
 stack GroupNode = RoomPort, CibStore, Replicator, Controller, Executor, GroupAgents
@@ -78,8 +81,8 @@ monitor Announcements {
     /// The nodes on which an agent has asked for a settling stop and may still get one.
     owed: set<Node> = {}
   }
-  on Settles at node { owed := owed + { node } }
-  on Run(job, notice) at node {
+  on SettlingRequested at node { owed := owed + { node } }
+  on RunAgent(job, notice) at node {
     // R3: the number of recoveries left is between 0 and the migration threshold.
     assert withinThreshold: match notice {
       Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold
@@ -94,7 +97,7 @@ monitor Announcements {
   on Announce(msg) at node {
     // R5: a settling stop is not recorded in the CIB, so it cannot affect the scheduler.
     assert changesNothing: match msg {
-      Ran(job, _) => job.task != "settle"
+      OperationResult(job, _) => job.task != "settle"
       _ => true
     }
   }
@@ -128,7 +131,8 @@ model RecoveryCounts {
   always inherited:
     forall n in members:
       n.deaths == 1 and "service" in n.expecting implies n.told["service"].left == Some(threshold - 1)
-  sometimes movesOn: "service" in 2.active and get(1.told, "service") == Some(Notice(planned: Elsewhere, left: Some(0)))
+  sometimes movesOn:
+    "service" in 2.active and get(1.told, "service") == Some(RecoveryHint(planned: Elsewhere, left: Some(0)))
   expect holds, distinct 286
 }
 
@@ -155,7 +159,7 @@ model RecoverySettles {
   fair strong timers
   /// R1: when the cluster is idle, the agent is not waiting for an announced start.
   always notLeftWaiting:
-    forall n in members: n.steps == {} and not n.stale and n.running == {} implies "service" not in n.expecting
+    forall n in members: n.steps == {} and not n.aborted and n.running == {} implies "service" not in n.expecting
   /// R2: an announced start is eventually attempted or withdrawn.
   leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
   /// Once the group is banned from the node, the agent is notified, unless an operator makes the node eligible again.

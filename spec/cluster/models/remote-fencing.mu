@@ -1,8 +1,8 @@
 /// The fencing of a satellite that comes back too late.
 
 use cluster/properties: ActiveOnce, FencedIsOff
-use cluster/fencer: Shot
-use cluster/models/world: Dark, Carry, Ordered
+use cluster/fencer: FenceAgentResult
+use cluster/models/abstract-ring: DaemonExited, Carry, Ordered
 use cluster/models/remote: RemoteRules
 use cluster/models/remote-world: OnSatellite, Isolate, Reconnect
 
@@ -10,14 +10,14 @@ monitor DeviceSuccess {
   state {
     reported: bool = false
   }
-  on Shot(done) at node { reported := reported or done }
+  on FenceAgentResult(done) at node { reported := reported or done }
 }
 
 /// The satellite reconnects during the device call, and is then switched off. Its repeated fencing has no grace period.
 model RemoteFencedAgain of RemoteRules {
   nodes members { RoomPort { slow: true } }
   world {
-    gone after Dark
+    gone after DaemonExited
     schedule {
       run Isolate at 1
       run Reconnect at 1

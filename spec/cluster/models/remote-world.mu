@@ -4,10 +4,11 @@
 use totem/types: Ring, Regular
 use votequorum/messages: QuorumChanged
 use satellite/satellite: Attached, Detached, Linked, Unlinked, Place
-use cluster/controller: Cluster, Controller, Run, Released
+use cluster/controller: Controller, ReadyToExit
+use cluster/messages: Cluster, RunAgent
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
-use cluster/fencer: Fencer, Shoot
+use cluster/fencer: Fencer, CallFenceAgent
 use cluster/remote-executor: RemoteExecutor
 use cluster/remote-nodes: RemoteNodes, Prepare, Prepared
 use cluster/replication: Replicator
@@ -17,8 +18,8 @@ use policy/scores: infinity
 use policy/values: Rule
 use cluster/properties: Activated, Deactivated, PoweredOff
 use cluster/models/cibs: set, trial, value
-use cluster/models/world: RoomPort, FragileDisk, Trials, Console, Here, Welcome, KillDaemon, Kill, Booted, Dark, Gone,
-  Twice
+use cluster/models/world: FragileDisk, Trials, Console, OperationsOverlap
+use cluster/models/abstract-ring: RoomPort, Here, Welcome, KillDaemon, Kill, Booted, DaemonExited, Gone
 
 const outpost: Node = 1
 const seats: map<Node, int> = { 1: 0, 3: 1, 4: 2, 5: 3 }
@@ -136,10 +137,10 @@ machine Outpost {
   }
   on KillDaemon { end() }
   on Kill { end() }
-  on Released { end() }
+  on ReadyToExit { end() }
   routine end() {
     when welcomed else "the input is for an earlier incarnation"
-    emit Dark
+    emit DaemonExited
   }
 }
 
@@ -155,7 +156,7 @@ monitor OnSatellite {
     stopped: bool = false
     shot: bool = false
   }
-  on Run(job) at node {
+  on RunAgent(job) at node {
     when node == outpost else "it is a member"
     assert startedOnce: job.task != "start" or not running
     if job.task == "stop" { stopped := true }
@@ -171,8 +172,8 @@ monitor OnSatellite {
   on PoweredOff(machine) at node {
     if machine == outpost { running := false }
   }
-  on Shoot(node: target) at node {
+  on CallFenceAgent(node: target) at node {
     if target == outpost { shot := true }
   }
-  on Twice at node { assert oneAtATime: false }
+  on OperationsOverlap at node { assert oneAtATime: false }
 }

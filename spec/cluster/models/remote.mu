@@ -1,9 +1,10 @@
 /// A resource on a satellite, beside two members.
 
 use cluster/properties: ActiveOnce, FencedIsOff
-use cluster/remote-executor: Resign
+use cluster/remote-executor: ShutDownSatellite
 use cluster/steps: inFlight, taskOf
-use cluster/models/world: Rooms, Gone, Dark, Part, Kill, Command, Wish
+use cluster/models/world: Command, OperatorRequest
+use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Kill
 use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
   withSatellite
 
@@ -28,8 +29,8 @@ model RemoteRules {
         and b.Controller.phase == Acting
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
-        and not a.Controller.held
-        and not b.Controller.held
+        and not a.Controller.awaitingSatellites
+        and not b.Controller.awaitingSatellites
         implies a.replica == b.replica
   always eventually recovers:
     ActiveOnce.active != {} and forall m in members: m.up and m.Controller.quorate implies m.Controller.idle
@@ -39,7 +40,7 @@ model RemoteRules {
 model RemoteOrphaned of RemoteRules {
   nodes members: 3 { Controller { initial: withSatellite(3) }, Console { base: withSatellite(3) } }
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Kill at 3 <= 1
     operator Part(alone in { 3 }) at room <= 1
     faults <= 1
@@ -52,7 +53,7 @@ model RemoteOrphaned of RemoteRules {
 /// The satellite becomes unreachable, and may return at any time.
 model RemoteLoss of RemoteRules {
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Isolate at satellite <= 1
     operator Reconnect at satellite <= 1
   }
@@ -64,15 +65,15 @@ model RemoteLoss of RemoteRules {
 model RemoteUnrelated of RemoteRules {
   nodes members: 3 { Controller { initial: besideSatellite(3) }, Console { base: besideSatellite(3) } }
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Isolate at satellite <= 1
     operator Kill at 3 <= 1
   }
   begins runs: 3.Trials.active and forall m in members: m.up and m.Controller.idle
   always patient: 1 in 4.awaited implies 1 not in keys(4.Controller.fencing)
   sometimes meanwhile:
-    4.Controller.unheard == { 1 }
-      and not 4.Controller.stale
+    4.Controller.inGracePeriod == { 1 }
+      and not 4.Controller.aborted
       and exists s in inFlight(4.Controller.steps): taskOf(s) == "start"
   expect holds, distinct 43_276
 }
@@ -91,8 +92,8 @@ model RemoteInFlight of RemoteRules {
 /// The satellite shuts down cleanly.
 model RemoteLeaves of RemoteRules {
   world {
-    gone after Dark
-    operator Resign at satellite <= 1
+    gone after DaemonExited
+    operator ShutDownSatellite at satellite <= 1
   }
   always unfenced: not OnSatellite.shot
   sometimes left: not 1.up and exists m in members: m.Trials.active
@@ -103,7 +104,7 @@ model RemoteLeaves of RemoteRules {
 model RemoteReturns of RemoteRules {
   nodes members { RoomPort { slow: true } }
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Isolate at satellite <= 1
   }
@@ -115,7 +116,7 @@ model RemoteReturns of RemoteRules {
 /// The satellite's daemon is killed and restarts.
 model RemoteRestarts of RemoteRules {
   world {
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Kill at satellite <= 1
   }

@@ -6,11 +6,11 @@ use totem/totempg: Totempg
 use totem/sync: Sync
 use votequorum/votequorum: Votequorum
 use votequorum/messages: QuorumChanged
-use cluster/controller: Announce, Announced
+use cluster/messages: Announce, Announced
 use cluster/stacks: ControllerWords
-use cluster/models/world: RoomPort, Rooms, Gone, Part, Tear, Mend
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend
 
-signal Utter
+signal SendOneMessage as "Utter"
 
 /// A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
 type Seen = { members: set<Node>, quorate: bool, heard: list<Node> }
@@ -30,11 +30,11 @@ machine Onlooker {
     /// The latest ring has the members of the one before.
     repeated: bool = false
   }
-  on Utter {
+  on SendOneMessage {
     when not uttered and not syncing and size(synced.members) == 2
       else "each node sends one message, on a synchronised ring of both"
     uttered := true
-    emit Announce(msg: GoesOn(ring))
+    emit Announce(msg: ResumeWithoutSatellites(ring))
   }
   on Regular(members) {
     syncing := true
@@ -43,7 +43,7 @@ machine Onlooker {
   }
   on QuorumChanged(quorate) { see(latest with { quorate: quorate }) }
   on Announced(msg, from) {
-    if msg == GoesOn(ring) and not syncing {
+    if msg == ResumeWithoutSatellites(ring) and not syncing {
       see(latest with { heard: append(latest.heard, from) })
     } else {
       carried := true
@@ -72,7 +72,7 @@ model RoomBoots {
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
-    operator Utter at members
+    operator SendOneMessage at members
     operator Part(alone in { 1, 2 }) at room <= 1
     operator Tear(alone in { 1, 2 }) at room <= 1
     operator Mend at room <= 1
@@ -107,14 +107,14 @@ model TotemOfTwo {
 }
 model TotemOrders of TotemOfTwo {
   world {
-    operator Utter at members
+    operator SendOneMessage at members
   }
   sometimes both: forall n in members: n.synced.heard == [2, 1]
   expect holds, distinct 1_336
 }
 model TotemCrashes of TotemOfTwo {
   world {
-    operator Utter at members
+    operator SendOneMessage at members
     crashes <= 1
   }
   sometimes alone: exists n in members: n.synced.members == { n.id }
@@ -132,7 +132,7 @@ model TotemSplits of TotemOfTwo {
 /// A message is in flight when the network splits.
 model TotemTears of TotemOfTwo {
   world {
-    operator Utter at members <= 1
+    operator SendOneMessage at members <= 1
     schedule {
       split { 1 }, { 2 }
     }

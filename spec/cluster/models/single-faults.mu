@@ -2,9 +2,10 @@
 
 use cluster/properties: ActiveOnce, FencedIsOff
 use cluster/progress: indexOf
-use cluster/steps: ready
+use cluster/steps: readySteps
 use cluster/models/cibs: cluster
-use cluster/models/world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Mend, Die, Fail, Break, Command, Wish
+use cluster/models/world: Controlled, ExecutorRules, Die, Fail, Break, Command, OperatorRequest
+use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Mend
 
 /// Three nodes, a resource that may run on each, and fencing.
 model ClusterRules {
@@ -28,7 +29,7 @@ model ClusterRules {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  always indexed: forall n in members: n.index == indexOf(n.steps) and (n.stale or ready(n.steps) == [])
+  always indexed: forall n in members: n.index == indexOf(n.steps) and (n.aborted or readySteps(n.steps) == [])
   sometimes moves: exists n in members: n.id != 1 and n.Trials.active
 }
 
@@ -41,7 +42,7 @@ model ClusterCrash of ClusterRules {
 /// One node is cut off, and the others fence it.
 model ClusterPart of ClusterRules {
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Part(alone in { 1, 2, 3 }) at room <= 1
   }
   expect holds, distinct 533
@@ -97,7 +98,7 @@ model ClusterWatched of ClusterPart {
 /// A stop fails and its node is fenced, or a start fails and another node runs the resource.
 model ClusterFailing of ClusterRules {
   world {
-    gone after Dark
+    gone after DaemonExited
     operator Part(alone in { 1 }) at room <= 1
     operator Fail at members <= 1
   }
@@ -176,7 +177,7 @@ model ClusterRegains of ClusterReturn {
 model ClusterUnfenced of ClusterPart {
   nodes members { Controller { initial: cluster(false, []) } }
   world {
-    gone after Dark
+    gone after DaemonExited
   }
   expect violated once in 17 steps
 }

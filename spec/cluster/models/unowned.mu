@@ -1,15 +1,17 @@
 /// A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it.
 
-use cluster/controller: Cluster, Controller, Run, Ended
+use cluster/controller: Controller
+use cluster/messages: Cluster, RunAgent, AgentExited
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
-use cluster/outcomes: Job, Ending
+use cluster/outcomes: Job, AgentResult
 use policy/cib: Ticket
 use cluster/models/cibs: sized, ticketed
-use cluster/models/world: RoomPort, FragileDisk, Console, Rooms, Gone, Dark, Kill, Command, Wish
+use cluster/models/world: FragileDisk, Console, Command, OperatorRequest
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill
 
 fn withReplica(given: Cluster): Cluster {
   var cib = ticketed(given, "stop").cib
@@ -26,7 +28,7 @@ machine TwoAgents {
   }
   timer takes(job: Job) = 1s
 
-  on Run(job) {
+  on RunAgent(job) {
     if job.task == "start" { services := services + { job.name } }
     if job.interval == 0 { arm takes(job) } else { finish(job) }
   }
@@ -34,7 +36,7 @@ machine TwoAgents {
   routine finish(job: Job) {
     if job.task == "stop" { services := services - { job.name } }
     let code = if job.task == "monitor" and job.name not in services then 7 else 0
-    emit Ended(job, ending: Ending(status: 0, code: code, at: 0))
+    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
   }
 }
 
@@ -48,7 +50,7 @@ model NotOwning {
   world {
     links stream, notice Gone
     timers early <= 0
-    gone after Dark
+    gone after DaemonExited
     restarts
     operator Command(wish in { Grant, Lease, Revoke }) at { 1 } <= 2
     operator Kill at { 1 } <= 1

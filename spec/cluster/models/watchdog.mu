@@ -3,27 +3,27 @@
 
 use totem/types: Ring, Regular, SyncDone
 use cluster/properties: PoweredOff, ResetInTime
-use cluster/controller: CibWord, Cluster, Report, Announce, Announced, Departing, Serving, Synchronized
+use cluster/messages: ControllerMessage, Cluster, MemberStatus, Announce, Announced, Departing, Serving, Synchronized
 use cluster/fencer: AwaitReset, ResetOver, SelfFencing
-use cluster/outcomes: untouched
+use cluster/outcomes: emptyHistory
 use cluster/watchdog: Watchdog, WatchdogWitness, ArmWatchdog, WatchdogArmed, FeedWatchdog, DisarmWatchdog
 use cluster/models/cibs: set, trial, value
 
 signal NewView(ring: Ring, members: set<Node>)
-signal CastWord(payload: CibWord)
-signal GotWord(payload: CibWord, from: Node)
+signal MulticastMessage as "CastWord"(payload: ControllerMessage)
+signal DeliverMessage as "GotWord"(payload: ControllerMessage, from: Node)
 
 /// Faults. `Deafen`: a node misses all later membership changes, and receives only its own messages. `Stall`: the daemon of node 1
 /// stalls before its next write. `Proceed`: it continues. `DaemonDies`: it dies. `ForeignFeed`: another program feeds the device.
 signal Deafen
 signal Stall
 signal Proceed
-signal Perish
-signal Meddle
+signal DaemonDies as "Perish"
+signal ForeignFeed as "Meddle"
 /// A stop has failed on node 1, and no device can fence it.
-signal Condemn
+signal FenceSelf as "Condemn"
 signal Depart(vacant: bool)
-signal Bitten
+signal WatchdogFired as "Bitten"
 
 fn withTimeout(all: set<Node>, ms: int): Cluster =
   Cluster(
@@ -62,7 +62,7 @@ machine WatchdogPeers {
     when not deaf else "it stays on its ring"
     view := members
     reported := {}
-    emit CastWord(payload: Ticks(now: seq + 1))
+    emit MulticastMessage(payload: ClockTick(now: seq + 1))
   }
   routine propose(number: int) {
     proposals := append(proposals, number)
@@ -76,33 +76,33 @@ machine WatchdogPeers {
     emit Regular(ring, members: members)
     emit SyncDone(ring)
     emit Synchronized(cluster: withTimeout(config.all, config.timeout), changed: {})
-    let report = Report(
+    let report = MemberStatus(
       quorate: true,
       fresh: false,
       departed: false,
       since: 0,
       panics: false,
       now: 0,
-      own: untouched,
+      own: emptyHistory,
       cleanups: {},
       unprobed: {},
       absences: {},
       seen: seen - members
     )
-    emit CastWord(payload: Brings(ring, report: report))
+    emit MulticastMessage(payload: StateReport(ring, report: report))
   }
-  on Announce(msg) { emit CastWord(payload: msg) }
-  on GotWord(payload, from) {
+  on Announce(msg) { emit MulticastMessage(payload: msg) }
+  on DeliverMessage(payload, from) {
     when not deaf or from == self else "the sender is not in this node's ring"
     match payload {
-      Ticks(number) => propose(number)
-      AwaitsReset(ring, node, time) => emit Announced(
-        msg: AwaitsReset(ring, node: node, time: time * (100 - config.drift) div (100 + config.drift)),
+      ClockTick(number) => propose(number)
+      ResetWaitRequest(ring, node, time) => emit Announced(
+        msg: ResetWaitRequest(ring, node: node, time: time * (100 - config.drift) div (100 + config.drift)),
         from: from
       )
       _ => emit Announced(msg: payload, from: from)
     }
-    when payload is Brings(_, _) else "the message is not a status report"
+    when payload is StateReport(_, _) else "the message is not a status report"
     reported := reported + { from }
     if reported == view { emit Serving(quorate: size(view) >= config.quorum) }
   }
@@ -111,7 +111,7 @@ machine WatchdogPeers {
     if 1 in nodes and self != 1 and self == max(view) { emit AwaitReset(node: 1) }
   }
   on Depart(vacant) { emit Departing(vacant) }
-  on Condemn { emit AwaitReset(node: 1) }
+  on FenceSelf { emit AwaitReset(node: 1) }
   on ResetOver(done) { believes := done }
 }
 
@@ -149,14 +149,14 @@ machine WatchdogChip {
     become Writing
     feed()
   }
-  on Perish {
+  on DaemonDies {
     become Closed
     if config.magicClose { feed() } else { cancel bite }
   }
-  on Meddle { feed() }
+  on ForeignFeed { feed() }
   on bite {
     emit PoweredOff(machine: self)
-    emit Bitten
+    emit WatchdogFired
   }
 }
 
@@ -171,7 +171,7 @@ model WatchdogRules {
   }
   nodes others: 2 of ResetWitness { WatchdogPeers { all: nodes } }
   world {
-    views NewView, CastWord, GotWord
+    views NewView, MulticastMessage, DeliverMessage
     clocks timed, tick 1s
     partitions <= 1
   }
@@ -181,7 +181,7 @@ model WatchdogRules {
 /// Any node is cut off, and may return before its lease expires.
 model WatchdogSplit of WatchdogRules {
   world {
-    gone after Bitten
+    gone after WatchdogFired
   }
   sometimes counted: exists n in others: n.believes
   expect holds, distinct 116
@@ -211,7 +211,7 @@ model WatchdogLate of WatchdogSplit {
     }
     operator Stall at target <= 1
     operator Proceed at target <= 1
-    operator Perish at target <= 1
+    operator DaemonDies at target <= 1
   }
   expect holds, distinct 1_344
 }
@@ -254,7 +254,7 @@ model WatchdogDepartsAlone of WatchdogSplit {
 model WatchdogCondemned of WatchdogSplit {
   world {
     partitions <= 0
-    operator Condemn at target <= 1
+    operator FenceSelf at target <= 1
   }
   fair weak timers
   leadsTo fenced: forall t in target: t.up and t.Watchdog.phase == Doomed ~> exists n in others: n.believes
@@ -298,7 +298,7 @@ model WatchdogStopsOnClose of WatchdogLate {
 /// Another program feeds the device, as a restarted daemon would if it opened the device.
 model WatchdogFedByAnother of WatchdogLate {
   world {
-    operator Meddle at target <= 1
+    operator ForeignFeed at target <= 1
   }
   expect violated wasReset
 }

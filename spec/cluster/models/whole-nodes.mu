@@ -2,9 +2,9 @@
 
 use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
 use satellite/stacks: CorosyncSatellite
-use cluster/controller: Cluster
+use cluster/messages: Cluster
 use cluster/migration: migratable
-use cluster/outcomes: Own, runs
+use cluster/outcomes: NodeHistory, runs
 use policy/cib: Cib, Outcome
 use cluster/models/cibs: cluster
 use cluster/properties: ChangesKept
@@ -15,7 +15,7 @@ use satellite/models/satellite: Bonds, Forwarded
 
 /// The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
 /// after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
-fn alone(own: Own, cib: Cib): set<text> =
+fn alone(own: NodeHistory, cib: Cib): set<text> =
   { h.name for h in own.histories where runs(h.outcomes) and not isPrecaution(h.outcomes) and isSingle(h.name, cib) }
     - migratable(cib)
 /// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
@@ -101,7 +101,7 @@ model ResourcesRemote of ResourcesBeyond {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         and a.replica.cluster.cib.quorate
-        and not (a.Controller.held or b.Controller.held)
+        and not (a.Controller.awaitingSatellites or b.Controller.awaitingSatellites)
         implies a.replica == b.replica
 }
 

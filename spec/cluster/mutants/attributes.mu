@@ -45,7 +45,7 @@ mutant PrivateIsWritten of Attributes on AttributeDampened {
 
 /// An aborted transition drops its pending notifications.
 mutant AbortDropsNotifications of Controller on ScoreNotified {
-  change `if stale { windDown() }` to ``
+  change `if aborted { fireUnabortable() }` to ``
   caught by toldOfStart
 }
 
@@ -63,7 +63,7 @@ mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
 
 /// Every resource that allows it is migrated, although it runs with an agent that the CIB no longer has.
 mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
-  change `withSafeMigrations(asLastHeard(cluster.cib, away))` to `asLastHeard(cluster.cib, away)`
+  change `withSafeMigrations(asLastReported(cluster.cib, away))` to `asLastReported(cluster.cib, away)`
   caught by changeApplied
 }
 

@@ -11,11 +11,12 @@ use cluster/models/edits: TwoWriters
 use cluster/models/fragmentation: WordsInParts
 use cluster/models/fencer: FencerLevels, FencersOverlap
 use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
-use cluster/models/combined-faults: PairChanges, FrozenProbe, LeaseUnprobed, StartupOrphan, CleanupInFlight,
-  PairPrimaryRestarts, PairOrphan, ChangeInFlight, ChangeCorrects, ChangeDemotes, PairFaults, PairWindow, PairRejoins,
-  PairRevokes, ClusterDisabledDevice, ClusterSplitLevel, ClusterTornChange, ClusterLostDisk, PairStandby,
-  ClusterRestartsAll, PairMaintenance, ClusterShutdown, ClusterOneFencer, PairFailingNotify, PairLease,
-  LeaseBesideStuck, GrantAfterReboot
+use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow,
+  PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
+  ClusterOneFencer, PairFailingNotify
+use cluster/models/leases: LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck, GrantAfterReboot
+use cluster/models/configuration-changes: PairChanges, CleanupInFlight, ChangeInFlight, ChangeCorrects, ChangeDemotes,
+  ClusterTornChange, ClusterLostDisk, PairStandby
 
 // ---------------------------------------------------------------- replication
 
@@ -72,27 +73,27 @@ mutant StandbyEndsAtRestart of Replicator on PairStandby {
 
 /// Every absent node is assumed to be cleanly down.
 mutant TakesSilenceForDeath of Controller on ClusterPart {
-  change `absenceOf(cib.nodes[h],` to `absenceOf(down(cib.nodes[h]),`
+  change `absenceOf(cib.nodes[h],` to `absenceOf(asFenced(cib.nodes[h]),`
   caught by once
 }
 
 /// A starting cluster assumes that absent nodes have shut down cleanly.
 mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
   change `asOf := seen` to `asOf := seen
-    cib.nodes := [if node.peer == None then down(node) else node for node in cib.nodes]`
+    cib.nodes := [if node.peer == None then asFenced(node) else node for node in cib.nodes]`
   caught by once
 }
 
 /// A node that shuts down is assumed to run no resources, even in maintenance mode.
 mutant ForgetsUnmanaged of Controller on PairMaintenance {
-  change `departed(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  change `asShutDown(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
   caught by once
 }
 
 /// A node that is lost in the middle of its shutdown is not fenced.
 mutant TrustsHalfShutdown of Controller on PairFaults {
   change `absenceOf(cib.nodes[h],` to `absenceOf(
-    if cib.nodes[h].transient != [] then down(cib.nodes[h]) else cib.nodes[h],`
+    if cib.nodes[h].transient != [] then asFenced(cib.nodes[h]) else cib.nodes[h],`
   caught by once
 }
 
@@ -123,8 +124,8 @@ mutant RepeatsFailedNotify of Controller on PairFailingNotify {
 
 /// The result of an action in flight erases the mark of outdated parameters.
 mutant ResultErasesChange of Controller on ChangeInFlight {
-  change `after(known(h), job, ending)` to `after(
-    if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
+  change `afterResult(hostHistory(h), job, ending)` to `afterResult(
+    if job.task in { "start", "promote" } then unwatched(hostHistory(h), job) else hostHistory(h), job, ending)`
   caught by takesEffect
 }
 
@@ -148,13 +149,13 @@ mutant ForgetsOrphans of Controller on PairOrphan {
 
 /// No transition follows the one that clears the failures of corrected parameters.
 mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
-  change `if forgiven(known(h), name) != known(h) { partial := true }` to ``
+  change `if withFailuresCleared(hostHistory(h), name) != hostHistory(h) { partial := true }` to ``
   caught by takesEffect
 }
 
 /// A cleanup erases the history at once, including the evidence that the resource must be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
-  change `hosts & nodes { learn(h, forgiven(` to `hosts & nodes { learn(h, forgotten(`
+  change `hosts & nodes { setHostHistory(h, withFailuresCleared(` to `hosts & nodes { setHostHistory(h, forgotten(`
   caught by takesEffect
 }
 
@@ -179,7 +180,7 @@ mutant LeavesWindowEmpty of Controller on PairWindow {
 
 /// Two monitors of one resource run at once.
 mutant WatchesTwice of Executor on ClusterWatched {
-  change `exists j in beside(running, job): not gives(j, job)` to `false`
+  change `exists j in jobsOfInstance(running, job): not yieldsTo(j, job)` to `false`
   caught by oneAtATime
 }
 
@@ -229,7 +230,7 @@ mutant OnlyFirstFences of FenceScheduler on ClusterOneFencer {
 
 /// A late answer of the device counts, although the target has rejoined and been lost again since it was fenced.
 mutant BelievesLateNews of Fencer on FencerLevels {
-  change `heard { attempts[node].void := true` to `heard { attempts[node].void := false`
+  change `currentMembers { attempts[node].void := true` to `currentMembers { attempts[node].void := false`
   caught by reallyFenced
 }
 
@@ -267,7 +268,7 @@ mutant OneNodeTimesLease of Leases on PairLease {
 
 /// A revocation counts before the resources have stopped.
 mutant VacantAtOnce of Controller on PairRevokes {
-  change `not partial and vacated(transition.work, all, ticket)` to `true`
+  change `not partial and isVacated(transition.work, all, ticket)` to `true`
   caught by vacantMeansStopped
 }
 
@@ -281,13 +282,13 @@ mutant RestoresGrant of Leases on GrantAfterReboot {
 
 /// The stop for a lost ticket waits for all other actions.
 mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
-  change `or overdue(replica.cluster.cib)` to ``
+  change `or mayRunWithoutTicket(replica.cluster.cib)` to ``
   caught by stops
 }
 
 /// A lost ticket is urgent only for resources that are known to be active.
 mutant UnknownMeansStopped of Controller on LeaseUnprobed {
-  change `overdue(replica.cluster.cib)` to `overdue(replica.cluster.cib with {
+  change `mayRunWithoutTicket(replica.cluster.cib)` to `mayRunWithoutTicket(replica.cluster.cib with {
     nodes: [n for n in replica.cluster.cib.nodes where ownOf(n).histories != []] })`
   caught by stops
 }

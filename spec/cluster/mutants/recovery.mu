@@ -6,13 +6,13 @@ use cluster/models/recovery: RecoveryCounts, RecoverySettles
 
 /// A monitor that fails again before the stop uses up another recovery.
 mutant CountsEveryRun of Controller on RecoveryCounts {
-  change `isNews(own, job, ending)` to `isNews(own, job, ending) or failed(job, ending)`
+  change `mustRecord(own, job, ending)` to `mustRecord(own, job, ending) or failed(job, ending)`
   caught by countsDown
 }
 
 /// The stop that announces a restart also clears the record of that announcement.
 mutant DropsThePromise of Executor on RecoverySettles {
-  change `job.task == "stop" and not promises(job)` to `job.task == "stop"`
+  change `job.task == "stop" and not announcesRestart(job)` to `job.task == "stop"`
   caught by notLeftWaiting
 }
 

@@ -15,13 +15,13 @@ mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
 
 /// An unreachable satellite is assumed to be cleanly down.
 mutant RemoteLostIsDown of Controller on RemoteLoss {
-  change `absent(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  change `asLost(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
   caught by once
 }
 
 /// A transition that continues without a satellite fences it within its grace period.
 mutant RemoteFencedInGrace of Controller on RemoteUnrelated {
-  change `asLastHeard(cluster.cib, away)` to `cluster.cib`
+  change `asLastReported(cluster.cib, away)` to `cluster.cib`
   caught by patient
 }
 
@@ -33,13 +33,13 @@ mutant RemoteActionLost of Controller on RemoteInFlight {
 
 /// The report lacks the actions in flight, so they are sent again.
 mutant RemoteActionTwice of RemoteExecutor on RemoteInFlight {
-  change `own := begun(own, job)` to ``
+  change `own := withPendingOperation(own, job)` to ``
   caught by startedOnce
 }
 
 /// New parameters are forgotten with the next report.
 mutant RemoteKeepsParameters of RemoteExecutor on RemoteInFlight {
-  change `own := outdated(own, changed)` to ``
+  change `own := withOutdatedParameters(own, changed)` to ``
   caught by restarted
 }
 
@@ -51,7 +51,7 @@ mutant RemoteFencedLate of Fencer on RemoteReturns {
 
 /// A satellite exits without stopping its resources.
 mutant RemoteLeavesAtOnce of RemoteExecutor on RemoteLeaves {
-  change `render(ShutdownWanted)` to `leave()`
+  change `sendReport(ShutdownWanted)` to `leave()`
   caught by unfenced
 }
 

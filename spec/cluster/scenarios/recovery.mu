@@ -1,19 +1,19 @@
 /// The recovery hints that the second member of a group receives while the first member fails.
 
-use cluster/recovery: Notice
+use cluster/recovery: RecoveryHint
 use cluster/models/recovery: RecoverySettles
 
 scenario "a dependent inherits the count of the failed resource, and gets a hint that it moves" on RecoverySettles {
   settle for 3s
   run BaseDies at 1
   settle for 3s
-  expect 1.told["service"] == Notice(planned: Local, left: Some(2))
+  expect 1.told["service"] == RecoveryHint(planned: Local, left: Some(2))
   run BaseDies at 1
   settle for 3s
-  expect 1.told["service"] == Notice(planned: Local, left: Some(1))
+  expect 1.told["service"] == RecoveryHint(planned: Local, left: Some(1))
   run BaseDies at 1
   settle for 3s
-  expect 1.told["service"] == Notice(planned: Elsewhere, left: Some(0)) and "service" in 2.active
+  expect 1.told["service"] == RecoveryHint(planned: Elsewhere, left: Some(0)) and "service" in 2.active
 }
 
 scenario "a restart fails with nowhere to go, and a settling stop informs the dependent" on RecoverySettles {
@@ -22,7 +22,7 @@ scenario "a restart fails with nowhere to go, and a settling stop informs the de
   run BaseBreaks at 1
   run BaseDies at 1
   settle for 3s
-  expect 1.told["service"] == Notice(planned: Nowhere, left: Some(0)) and 1.active == {}
+  expect 1.told["service"] == RecoveryHint(planned: Nowhere, left: Some(0)) and 1.active == {}
   expect [f.task for f in 1.own.failures where f.name == "base"] == ["monitor", "start"] and size(1.own.failures) == 2
 }
 
@@ -30,5 +30,5 @@ scenario "a move that no failure causes has no count" on RecoverySettles {
   settle for 3s
   run StepBack at 1
   settle for 3s
-  expect 1.told["service"] == Notice(planned: Elsewhere, left: None)
+  expect 1.told["service"] == RecoveryHint(planned: Elsewhere, left: None)
 }

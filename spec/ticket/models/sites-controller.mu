@@ -1,6 +1,7 @@
 /// The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring.
 
-use cluster/controller: Controller, Answer, Ask, Order, TicketStopped
+use cluster/controller: Controller
+use cluster/messages: RequestAnswered, SubmitRequest, ClusterRequest, TicketStopped
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
@@ -9,7 +10,8 @@ use cluster/replication: Replicator
 use cluster/ticket-requests: ticketOrder, entryAfter, answersStopped
 use ticket/ticket: ShutDown
 use cluster/models/cibs: sized, ticketed
-use cluster/models/world: RoomPort, FragileDisk, Trials, Rooms
+use cluster/models/world: FragileDisk, Trials
+use cluster/models/abstract-ring: RoomPort, Rooms
 use ticket/models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
 
 /// The request `resources-ticket` on a node's control socket.
@@ -18,7 +20,7 @@ machine TicketRequests {
     requests: int = 0
     /// The call that waits for its order, and that order.
     call: int = 0
-    order: Order? = None
+    order: ClusterRequest? = None
     vacant: bool = false
   }
   on CibWrite(wish, validFor, call: theirs) from member {
@@ -27,10 +29,10 @@ machine TicketRequests {
     order := Some(next)
     requests := requests + 1
     if entryAfter(next) == Some(false) { vacant := false }
-    emit Ask(id: requests, order: next)
+    emit SubmitRequest(id: requests, order: next)
   }
   on TicketStopped { vacant := true }
-  on Answer(id, done) {
+  on RequestAnswered(id, done) {
     when order is Some(it) and done and id == requests else "the member times out"
     send CibStopped(call, stopped: answersStopped(it, Some(vacant)) ?? false) to 1
     order := None

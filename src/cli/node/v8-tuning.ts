@@ -1,5 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
-import type { Expecting } from '../../../gen/cluster/controller.ts'
+import type { Expecting } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import { setHeapPolicy } from '../../runtime/host/heap.ts'

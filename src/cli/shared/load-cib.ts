@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import { isXml } from '../../formats/cib/recognise.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ended, type Job, untouched } from '../../../gen/cluster/outcomes.ts'
-import { present } from '../../../gen/cluster/peers.ts'
+import { type Job, emptyHistory as untouched, withAgentResult } from '../../../gen/cluster/outcomes.ts'
+import { asOnline } from '../../../gen/cluster/peers.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
 import { schedule } from '../../../gen/policy/scheduler.ts'
 import type { Named } from '../../core/machine.ts'
@@ -29,10 +29,10 @@ function linesOf(listener: (log: (event: string, text: string) => void) => Liste
 function planned(...results: readonly (readonly [Job, number])[]): object {
   const [alpha, beta] = cluster.cib.nodes.items as [NodeEntry, NodeEntry]
   const own = results.reduce(
-    (before, [one, code]) => ended(before, one, rec({ status: 0, code, at: 0, reason: 'no reply' }), true),
+    (before, [one, code]) => withAgentResult(before, one, rec({ status: 0, code, at: 0, reason: 'no reply' }), true),
     untouched,
   )
-  const nodes = List.of(present(alpha, untouched), present(beta, own))
+  const nodes = List.of(asOnline(alpha, untouched), asOnline(beta, own))
   const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes }) as Cib)
   return { kind: 'Planned', transition, host: 0, cluster }
 }

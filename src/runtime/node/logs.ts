@@ -1,4 +1,4 @@
-import type { Planned } from '../../../gen/cluster/controller.ts'
+import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Listener } from '../groups/listeners.ts'

@@ -1,4 +1,5 @@
-import type { Configuration, ControllerState } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import type { Configuration } from '../../../gen/cluster/messages.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import type { Json } from '../../trace/values.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Cluster, Planned } from '../../../gen/cluster/controller.ts'
-import { ended, type Job, untouched } from '../../../gen/cluster/outcomes.ts'
-import { present } from '../../../gen/cluster/peers.ts'
-import { called, decided, jobOf } from '../../../gen/cluster/steps.ts'
+import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
+import { type Job, emptyHistory as untouched, withAgentResult } from '../../../gen/cluster/outcomes.ts'
+import { asOnline } from '../../../gen/cluster/peers.ts'
+import { agentActionOf, jobOf, runScheduler } from '../../../gen/cluster/steps.ts'
 import { List, rec } from '../../core/value.ts'
 import { actionAt } from '../../policy/lookup.ts'
 import { ocfEnvironment } from './agents/ocf.ts'
@@ -19,10 +19,10 @@ const scored = `<nodes><node id="1" uname="alpha">${parameters({ 'master-web': '
 function online(resources: string, done: readonly Job[]): Cluster {
   const cluster = withEncryptedSource(clusterIn(cib(resources, scored).replace('<crm_config/>', unfenced)))
   const own = done.reduce(
-    (all, one) => ended(all, one, rec({ status: 0, code: 0, at: 0, reason: '' }), true),
+    (all, one) => withAgentResult(all, one, rec({ status: 0, code: 0, at: 0, reason: '' }), true),
     untouched,
   )
-  const nodes = new List(cluster.cib.nodes.items.map((node, at) => present(node, at === 0 ? own : untouched)))
+  const nodes = new List(cluster.cib.nodes.items.map((node, at) => asOnline(node, at === 0 ? own : untouched)))
   return rec({ ...cluster, cib: rec({ ...cluster.cib, quorate: true, nodes }) }) as Cluster
 }
 
@@ -44,14 +44,14 @@ function stage(host = 0) {
   /** Runs this node's part of the transition; finds the first call of a task. */
   function plan(resources: string, done: readonly Job[] = []) {
     cluster = online(resources, done)
-    const transition = decided(cluster.cib)
+    const transition = runScheduler(cluster.cib)
     calls.planned(rec({ kind: 'Planned', transition, host, cluster }) as Planned)
     const isStop = (id: number) => Number(actionAt(transition.work, id).task === 'Stop')
     const stopsFirst = transition.synapses.items.map(one => one.action).sort((a, b) => isStop(b) - isStop(a))
     const all = stopsFirst.flatMap(id => {
       const action = actionAt(transition.work, id)
       if (action.pseudo || action.host !== host || action.resource === null) return []
-      const one = jobOf(transition.work, action.resource, called(action.task), action.key)
+      const one = jobOf(transition.work, action.resource, agentActionOf(action.task), action.key)
       calls.initiated(one, id)
       return [run(one)]
     })

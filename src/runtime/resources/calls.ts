@@ -1,4 +1,4 @@
-import type { Cluster, Planned } from '../../../gen/cluster/controller.ts'
+import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
 import type { Instance, Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
 import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'

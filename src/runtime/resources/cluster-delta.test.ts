@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Cluster, ClusterShape } from '../../../gen/cluster/controller.ts'
+import { type Cluster, ClusterShape } from '../../../gen/cluster/messages.ts'
 import { same } from '../../core/value.ts'
 import { clusterDelta, patchedCluster, patchedSource, sourceDelta } from '../../specs/externs/cib-delta.ts'
 import { usually } from '../../testing/random.ts'

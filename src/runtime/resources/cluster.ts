@@ -1,4 +1,4 @@
-import { type Cluster, ClusterShape } from '../../../gen/cluster/controller.ts'
+import { type Cluster, ClusterShape } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { cibFrom } from '../../formats/cib/read-cib.ts'
 import { bare, readVerbatim } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'

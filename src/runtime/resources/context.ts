@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import type { System } from '../daemon/system.ts'
 import type { Clock } from '../host/clock.ts'

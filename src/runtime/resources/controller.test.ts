@@ -2,17 +2,12 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import {
-  type Announce,
-  type Cluster,
-  Controller,
-  type ControllerState,
-  type Run,
-} from '../../../gen/cluster/controller.ts'
+import { Controller, type ControllerState } from '../../../gen/cluster/controller.ts'
 import { Executor } from '../../../gen/cluster/executor.ts'
 import { FenceScheduler } from '../../../gen/cluster/fence-scheduler.ts'
 import { Leases } from '../../../gen/cluster/leases.ts'
-import { untouched } from '../../../gen/cluster/outcomes.ts'
+import type { Announce, Cluster, Run } from '../../../gen/cluster/messages.ts'
+import { emptyHistory as untouched } from '../../../gen/cluster/outcomes.ts'
 import { CibStore, Replicator } from '../../../gen/cluster/replication.ts'
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep, type Stack } from '../../core/stack.ts'

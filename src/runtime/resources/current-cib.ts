@@ -1,5 +1,5 @@
 import path from 'node:path'
-import type { Announced } from '../../../gen/cluster/controller.ts'
+import type { Announced } from '../../../gen/cluster/messages.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'

@@ -1,4 +1,4 @@
-import type { Planned } from '../../../gen/cluster/controller.ts'
+import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { stopped, type Task, type Work_ } from '../../../gen/policy/state.ts'

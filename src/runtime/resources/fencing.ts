@@ -1,4 +1,3 @@
-import type { Announced, Obey } from '../../../gen/cluster/controller.ts'
 import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
 import type {
@@ -9,6 +8,7 @@ import type {
   Shoot,
   Survey,
 } from '../../../gen/cluster/fencer.ts'
+import type { Announced, Obey } from '../../../gen/cluster/messages.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'

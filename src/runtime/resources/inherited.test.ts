@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Inherited } from '../../../gen/cluster/controller.ts'
+import type { Inherited } from '../../../gen/cluster/messages.ts'
 import type { Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
 import { inheritance } from './inherited.ts'

@@ -1,4 +1,4 @@
-import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/controller.ts'
+import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/messages.ts'
 import { failed, type Instance } from '../../../gen/cluster/outcomes.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'

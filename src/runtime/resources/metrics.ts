@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { active } from '../../../gen/policy/actions/actions.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import { found } from '../../../gen/policy/scheduler.ts'

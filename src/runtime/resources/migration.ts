@@ -1,5 +1,5 @@
-import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster/controller.ts'
 import { EditLogShape, noEdits } from '../../../gen/cluster/edits.ts'
+import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster/messages.ts'
 import { StoredShape } from '../../../gen/cluster/replication.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../../core/value.ts'

@@ -1,4 +1,5 @@
-import { type ControllerState, ringNodesOf } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import { ringNodesOf } from '../../../gen/cluster/messages.ts'
 import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/cluster/nodelist.ts'
 import { rosterOf } from '../../../gen/cluster/roster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { attributesOf } from '../../../gen/policy/unpack/nodes.ts'
 import { type About, nobody } from '../../../gen/policy/values.ts'

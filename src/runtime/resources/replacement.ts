@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { List, rec, type SortedSet, setOf } from '../../core/value.ts'

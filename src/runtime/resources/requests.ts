@@ -1,4 +1,5 @@
-import { type Answer, type ControllerState, satellitesOf } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import { type Answer, satellitesOf } from '../../../gen/cluster/messages.ts'
 import type { Stale } from '../../../gen/cluster/replication.ts'
 import {
   answersStopped,

@@ -1,5 +1,6 @@
-import type { Cluster, ControllerState } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { LeaseExpired } from '../../../gen/cluster/leases.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'

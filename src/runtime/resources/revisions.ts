@@ -1,5 +1,5 @@
 import path from 'node:path'
-import type { Announced } from '../../../gen/cluster/controller.ts'
+import type { Announced } from '../../../gen/cluster/messages.ts'
 import type { Revised, Superseded } from '../../../gen/cluster/properties.ts'
 import type { Discarded } from '../../../gen/cluster/replication.ts'
 import type { Revision } from '../../../gen/cluster/revisions.ts'

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
 import { found } from '../../../gen/policy/scheduler.ts'

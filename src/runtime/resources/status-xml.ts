@@ -1,4 +1,5 @@
-import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { pending } from '../../../gen/policy/unpack/operations.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
@@ -29,7 +30,7 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
     ({ name }, at) =>
       listed.find(one => one.uname === name)?.id ?? String(hosts.keys[hosts.values.indexOf(at)] ?? name),
   )
-  const scheduled = attributed(replica.cluster, written).cib.nodes.items
+  const scheduled = withTransientAttributes(replica.cluster, written).cib.nodes.items
   const transient = attributesOf(node, state)
   const states = cib.nodes.items.flatMap((entry, at) =>
     nodeState(

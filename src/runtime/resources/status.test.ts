@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Job, Own } from '../../../gen/cluster/outcomes.ts'
-import { begun, ended, untouched } from '../../../gen/cluster/outcomes.ts'
-import { absent, down, present } from '../../../gen/cluster/peers.ts'
+import {
+  withAgentResult as ended,
+  emptyHistory as untouched,
+  withPendingOperation,
+} from '../../../gen/cluster/outcomes.ts'
+import { asLost, asOnline, asFenced as down } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -46,7 +50,7 @@ describe('a resource', () => {
   const runs = ending(untouched, job('web', 'start'))
   test('runs where it was started, or found', () => {
     const probed = ending(untouched, job('web', 'monitor', { expected: 7 }), 7)
-    expect(of('web', present(alpha, runs), present(beta, probed))).toEqual({
+    expect(of('web', asOnline(alpha, runs), asOnline(beta, probed))).toEqual({
       name: 'web',
       agent: 'ocf:muster:Trial',
       on: ['alpha'],
@@ -54,21 +58,21 @@ describe('a resource', () => {
       failures: [],
     })
     const found = ending(untouched, job('web', 'monitor', { expected: 7 }), 0)
-    expect(of('web', alpha, present(beta, found))?.on).toEqual(['beta'])
-    expect(of('shop', present(alpha, runs), beta)?.on).toEqual([])
+    expect(of('web', alpha, asOnline(beta, found))?.on).toEqual(['beta'])
+    expect(of('shop', asOnline(alpha, runs), beta)?.on).toEqual([])
   })
   test('may still run where its stop is pending', () => {
-    const stopping = of('web', present(alpha, begun(runs, job('web', 'stop'))), beta)
+    const stopping = of('web', asOnline(alpha, withPendingOperation(runs, job('web', 'stop'))), beta)
     expect(stopping).toMatchObject({ on: ['alpha'], doing: ['stop on alpha'] })
-    expect(of('web', present(alpha, ending(runs, job('web', 'stop'))), beta)).toMatchObject({ on: [], doing: [] })
+    expect(of('web', asOnline(alpha, ending(runs, job('web', 'stop'))), beta)).toMatchObject({ on: [], doing: [] })
   })
   test('that is not configured any more is shown as long as it runs', () => {
     const old = ending(untouched, job('old', 'start'))
-    expect(of('old', present(alpha, old), beta)?.on).toEqual(['alpha'])
-    expect(of('old', present(alpha, ending(old, job('old', 'stop'))), beta)).toBeUndefined()
+    expect(of('old', asOnline(alpha, old), beta)?.on).toEqual(['alpha'])
+    expect(of('old', asOnline(alpha, ending(old, job('old', 'stop'))), beta)).toBeUndefined()
   })
   test('reports the failed operation with its node, time and fail count', () => {
-    const failures = (own: Own) => of('web', present(alpha, own), beta)?.failures
+    const failures = (own: Own) => of('web', asOnline(alpha, own), beta)?.failures
     const time = 'at 1970-01-01T00:01:00.000Z'
     expect(failures(ending(untouched, job('web', 'start'), 1, 2))).toEqual([
       `start timed out on alpha ${time}; fail count INFINITY`,
@@ -78,10 +82,10 @@ describe('a resource', () => {
     expect(failures(once)).toEqual([`monitor found it stopped on alpha ${time}`])
     expect(failures(ending(once, watch, 7))).toEqual([`monitor found it stopped on alpha ${time}; fail count 2`])
     const probe = job('web', 'monitor', { expected: 7 })
-    expect(of('web', present(alpha, once), beta)?.failedOn).toEqual(['alpha'])
+    expect(of('web', asOnline(alpha, once), beta)?.failedOn).toEqual(['alpha'])
     const recovered = ending(ending(once, job('web', 'stop')), job('web', 'start'))
-    expect(of('web', present(alpha, recovered), beta)?.failedOn).toBeUndefined()
-    expect(of('web', present(alpha, ending(recovered, job('web', 'stop'), 1)), beta)).toMatchObject({
+    expect(of('web', asOnline(alpha, recovered), beta)?.failedOn).toBeUndefined()
+    expect(of('web', asOnline(alpha, ending(recovered, job('web', 'stop'), 1)), beta)).toMatchObject({
       failedOn: ['alpha'],
       failedOperations: [
         { node: 'alpha', operation: 'monitor', interval: 1_000, count: 1 },
@@ -99,10 +103,10 @@ test('nodes are online, leaving, in standby, offline or unclean', () => {
     return rec({ ...untouched, transient: new List([block]) }) as Own
   }
   const is = (entry: NodeEntry) => statusOf([entry, beta]).nodes.find(one => one.name === 'alpha')?.is
-  expect(is(present(alpha, untouched))).toBe('online')
-  expect(is(present(alpha, own('standby')))).toBe('standby')
-  expect(is(present(alpha, own('shutdown')))).toBe('leaving')
-  expect(is(absent(present(alpha, untouched)))).toBe('unclean')
+  expect(is(asOnline(alpha, untouched))).toBe('online')
+  expect(is(asOnline(alpha, own('standby')))).toBe('standby')
+  expect(is(asOnline(alpha, own('shutdown')))).toBe('leaving')
+  expect(is(asLost(asOnline(alpha, untouched)))).toBe('unclean')
   expect(is(down(alpha))).toBe('offline')
   // An unseen node may be running any resource.
   expect(is(alpha)).toBe('unclean')
@@ -130,7 +134,7 @@ test('a cluster is settled only when no transition is running or due', () => {
 })
 
 test('the notes explain why the cluster does nothing', () => {
-  const here = (entry: NodeEntry) => present(entry, untouched)
+  const here = (entry: NodeEntry) => asOnline(entry, untouched)
   const notes = (text: string, first = here) => {
     const { cib: read } = clusterIn(text)
     const nodes = read.nodes.items.map((one, i) => (i === 0 ? first : here)(one))
@@ -142,9 +146,9 @@ test('the notes explain why the cluster does nothing', () => {
       '<crm_config/>',
       `<crm_config><cluster_property_set id="o"><nvpair id="p" name="${name}" value="${value}"/></cluster_property_set></crm_config>`,
     )
-  const lost = (entry: NodeEntry) => absent(here(entry))
+  const lost = (entry: NodeEntry) => asLost(here(entry))
   expect(notes(cib(device))).toEqual([])
-  const young = statusOf([present(alpha, untouched), beta], {}, { waits: true, fresh: true })
+  const young = statusOf([asOnline(alpha, untouched), beta], {}, { waits: true, fresh: true })
   expect(young.notes[0]).toBe('Nothing starts yet: the cluster waits 20 seconds for beta')
   expect(notes(cib(trial('web')))).toEqual([expect.stringMatching(/^Nothing starts: .* no fence device/)])
   expect(notes(cib(device), lost)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])

@@ -1,5 +1,6 @@
-import { type Cluster, type ControllerState, satellitesOf } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Request } from '../../../gen/cluster/fencer.ts'
+import { type Cluster, satellitesOf } from '../../../gen/cluster/messages.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import type { Host } from '../../../gen/policy/state.ts'
 import { hostsOf, isSatellite } from '../../../gen/policy/unpack/nodes.ts'

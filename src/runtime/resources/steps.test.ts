@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ended, outdated, untouched } from '../../../gen/cluster/outcomes.ts'
-import { ready, type Step, stepsOf } from '../../../gen/cluster/steps.ts'
+import { emptyHistory as untouched, withAgentResult, withOutdatedParameters } from '../../../gen/cluster/outcomes.ts'
+import { readySteps, type Step, stepsOf } from '../../../gen/cluster/steps.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
 import { job } from './testing/cib.ts'
@@ -34,18 +34,20 @@ test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
         rec({ deed: rec({ ...deed, host: 0 }), action: id, after: setOf([(id + 1) % 3]), begun: false }) as Step,
       ] as const,
   )
-  expect(ready(mapOf(steps)).items).toEqual([2])
+  expect(readySteps(mapOf(steps)).items).toEqual([2])
 })
 
 test('a change after a demotion marks an action whose parameters the scheduler compares', () => {
-  const demoted = ended(untouched, job('db', 'demote'), rec({ status: 0, code: 0, at: 0, reason: '' }), true)
-  expect(outdated(demoted, setOf(['db'])).histories.at(0)?.outcomes.items).toMatchObject([
+  const demoted = withAgentResult(untouched, job('db', 'demote'), rec({ status: 0, code: 0, at: 0, reason: '' }), true)
+  expect(withOutdatedParameters(demoted, setOf(['db'])).histories.at(0)?.outcomes.items).toMatchObject([
     { task: 'start', parameters: 'Restarting' },
   ])
 })
 
 test('a demotion after a change of agent leaves the old agent in the history', () => {
   const ok = rec({ status: 0, code: 0, at: 0, reason: '' })
-  const promoted = ended(untouched, job('db', 'promote'), ok, true)
-  expect(ended(promoted, job('db', 'demote', { type: 'Other' }), ok, true).histories.at(0)?.type).toBe('Trial')
+  const promoted = withAgentResult(untouched, job('db', 'promote'), ok, true)
+  expect(withAgentResult(promoted, job('db', 'demote', { type: 'Other' }), ok, true).histories.at(0)?.type).toBe(
+    'Trial',
+  )
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { barredOn, callsOf, levelsOf, queriesOf } from '../../../gen/cluster/fence-levels.ts'
-import { decided } from '../../../gen/cluster/steps.ts'
+import { runScheduler } from '../../../gen/cluster/steps.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { entryIn } from './cluster.ts'
 import { cib, clusterIn, meta } from './testing/cib.ts'
@@ -54,6 +54,6 @@ test.each<[Record<string, string>, string[] | undefined, string[]]>([
 test('no node calls a device that is disabled, or banned from it', () => {
   const resources = `${device('a') + device('off', meta({ 'target-role': 'Stopped' }))}<clone id="c">${device('b')}</clone>`
   const ban = '<constraints><rsc_location id="l" rsc="c" node="alpha" score="-INFINITY"/></constraints>'
-  const { work } = decided(clusterIn(cib(resources).replace('<constraints/>', ban)).cib)
+  const { work } = runScheduler(clusterIn(cib(resources).replace('<constraints/>', ban)).cib)
   expect([0, 1].map(host => barredOn(work, host).items)).toEqual([['b', 'off'], ['off']])
 })

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
 import type { Device, Topology } from '../../../gen/cluster/fence-levels.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import { List, rec, setOf } from '../../core/value.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Executor } from './agents/run.ts'
 import { bench, operation } from './agents/testing/operations.ts'
 import { installedTools } from './agents/tools.ts'

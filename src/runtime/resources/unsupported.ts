@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
 import { type ActionResult, codes, statuses } from './agents/operation.ts'
 import { printable } from './agents/results.ts'

@@ -1,4 +1,5 @@
-import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster/controller.ts'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { quorumInfo } from '../../runtime/groups/quorum-info.ts'
 import { machineState } from '../../runtime/resources/machines.ts'
@@ -15,7 +16,7 @@ export function clusterAt(machine: Machine): Cluster | undefined {
   const host = machine.processes.get('node')?.host
   const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
   const controller = host?.state()[at] as ControllerState | undefined
-  return controller && attributed(controller.replica.cluster, controller.attributes)
+  return controller && withTransientAttributes(controller.replica.cluster, controller.attributes)
 }
 
 /** Caches the result of `inMaintenance` for the latest CIB of each machine. */

@@ -1,6 +1,12 @@
-import { ended, type Job, type Own, unfenced, untouched } from '../../../gen/cluster/outcomes.ts'
-import { down, present } from '../../../gen/cluster/peers.ts'
-import { decided, stepsIn } from '../../../gen/cluster/steps.ts'
+import {
+  type Job,
+  type Own,
+  emptyHistory as untouched,
+  withAgentResult,
+  withUnfencedMark,
+} from '../../../gen/cluster/outcomes.ts'
+import { asFenced, asOnline } from '../../../gen/cluster/peers.ts'
+import { runScheduler, stepsIn } from '../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import { clusterAt } from './daemon-state.ts'
@@ -23,10 +29,10 @@ export function runnableIn(site: Site, tickets: readonly string[] | undefined): 
   const { cib, hosts } = cluster
   const nodes = cib.nodes.items.map((entry, i) => {
     const machine = up.find(one => hosts.get(one.nodeid) === i)
-    return machine ? present(entry, actualHistory(machine, entry, cib)) : down(entry)
+    return machine ? asOnline(entry, actualHistory(machine, entry, cib)) : asFenced(entry)
   })
   const granted = tickets ? mapOf(tickets.map(name => [name, false] as const)) : cib.tickets
-  const transition = decided(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
+  const transition = runScheduler(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
   const jobs = [...stepsIn(transition)].flatMap(([, { deed }]) => (deed.kind === 'Runs' ? [deed.job] : []))
   const instances = transition.work.resources.items.filter(one => site.primitives.has(one.name) && !one.removed)
   return [...new Set(instances.map(one => (one.unique ? nameOf(one) : one.name)))].flatMap(resource => {
@@ -47,7 +53,7 @@ function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
 /** Builds a node's operation history from the true resource states. Fence devices have no true state, so they keep their history. */
 function actualHistory(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
   const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
-  let own: Own = unfenced(rec({ ...untouched, failures, histories }))
+  let own: Own = withUnfencedMark(rec({ ...untouched, failures, histories }))
   for (const instance of new Set([...(machine.site?.primitives.keys() ?? []), ...machine.resources.keys()])) {
     const [name = '', number] = instance.split(':')
     const entry = cib.resources.items.find(one => one.name === name)
@@ -66,7 +72,7 @@ function actualHistory(machine: Machine, { failures, peer }: NodeEntry, cib: Cib
       expected: 0,
       notifies: null,
     })
-    own = ended(own, job, rec({ status: 0, code: 0, at: cib.now, reason: '' }), true)
+    own = withAgentResult(own, job, rec({ status: 0, code: 0, at: cib.now, reason: '' }), true)
   }
   return own
 }

@@ -1,4 +1,4 @@
-import { down } from '../../../../gen/cluster/peers.ts'
+import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
 import { optionsOf, unarmed } from '../../../../gen/policy/unpack/options.ts'
 import { befallen, cleaned } from '../../../../gen/survival/faults.ts'
@@ -124,7 +124,7 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
   if (members(cib).has(host)) return befallen(start, planOf(cib).survey, site, rec({ kind: 'NodeLost' as const, host }))
   const clean = cleaned(start, setOf(cleanup?.resources ?? [])).cib.nodes
   const nodes = cib.nodes.items.map((one, at) => {
-    if (one.name === confirmFenced) return down(one)
+    if (one.name === confirmFenced) return asFenced(one)
     return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one
   })
   return rec({ ...start, cib: rec({ ...cib, nodes: new List(nodes) }) })

@@ -1,4 +1,4 @@
-import type { Announce, Announced, AttributesAre, Cluster, Run } from '../../../../gen/cluster/controller.ts'
+import type { Announce, Announced, AttributesAre, Cluster, Run } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'

@@ -1,5 +1,5 @@
 import type { AttributeValue } from '../../../../gen/cluster/attribute-values.ts'
-import type { AttributesAre, Cluster } from '../../../../gen/cluster/controller.ts'
+import type { AttributesAre, Cluster } from '../../../../gen/cluster/messages.ts'
 import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'

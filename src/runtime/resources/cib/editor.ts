@@ -1,4 +1,4 @@
-import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/controller.ts'
+import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/messages.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'

@@ -1,4 +1,4 @@
-import type { Cluster, Configuration } from '../../../../gen/cluster/controller.ts'
+import type { Cluster, Configuration } from '../../../../gen/cluster/messages.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { patchedSource } from '../../../specs/externs/cib-delta.ts'

@@ -1,4 +1,4 @@
-import type { Planned } from '../../../../gen/cluster/controller.ts'
+import type { Planned } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import type { GraceExpired, Prepare } from '../../../../gen/cluster/remote-nodes.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'

@@ -1,4 +1,4 @@
-import { type Cluster, ringNodesOf, satellitesOf } from '../../../../gen/cluster/controller.ts'
+import { type Cluster, ringNodesOf, satellitesOf } from '../../../../gen/cluster/messages.ts'
 import { removedWhileBusy, unlistedWhileNeeded } from '../../../../gen/cluster/remote-removal.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'

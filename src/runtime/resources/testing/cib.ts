@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import { rec } from '../../../core/value.ts'
 import { clusterOf, type Member } from '../cluster.ts'

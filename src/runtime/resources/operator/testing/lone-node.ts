@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Announce } from '../../../../../gen/cluster/controller.ts'
+import type { Announce } from '../../../../../gen/cluster/messages.ts'
 import type { Named } from '../../../../core/machine.ts'
 import { initialState, type Node, nodeStep } from '../../../../core/stack.ts'
 import { rec, setOf } from '../../../../core/value.ts'

@@ -1,0 +1,1040 @@
+// Written by `npm run gen` from spec/cluster/messages.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { alter, keepKeys, keysOf, pairs, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { type List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import {
+  type AttributeSnapshot,
+  AttributeSnapshotShape,
+  type AttributeUpdate,
+  AttributeUpdateShape,
+  type AttributeValue,
+  AttributeValueShape,
+  withAttributes,
+} from '../cluster/attribute-values.ts'
+import { type Edit, type EditLog, EditLogShape, EditShape } from '../cluster/edits.ts'
+import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
+import { type Call, CallShape } from '../cluster/fence-levels.ts'
+import { type Request, RequestShape } from '../cluster/fencer.ts'
+import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
+import {
+  type Ending,
+  EndingShape,
+  type Instance,
+  InstanceShape,
+  type Job,
+  JobShape,
+  type Own,
+  OwnShape,
+} from '../cluster/outcomes.ts'
+import { type Absence, AbsenceShape } from '../cluster/peers.ts'
+import { type Notice, NoticeShape } from '../cluster/recovery.ts'
+import {
+  type Account,
+  AccountShape,
+  type Directive,
+  DirectiveShape,
+  type Tenure,
+  TenureShape,
+} from '../cluster/remote-messages.ts'
+import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { type Cib, CibShape } from '../policy/cib.ts'
+import { type Transition, TransitionShape } from '../policy/scheduler.ts'
+import { isSatellite } from '../policy/unpack/nodes.ts'
+import type { Value } from '../policy/values.ts'
+import { type Ring, RingShape } from '../totem/types.ts'
+
+/**
+ * The types, messages and signals that the controller shares with the other machines of a node, and with the runtime.
+ *
+ * `ControllerMessage` lists the multicasts between members. The signals from `RunAgent` to `TicketStopped` go to and from the runtime.
+ * Those from `FirstCib` onwards connect the machines of one node. `cluster/controller` describes a normal run.
+ */
+
+const file = 'spec/cluster/messages.mu'
+const { itemAt, replaceAt, valueAt } = partialOps(file)
+
+/**
+ * A sequence number in the total order: a ring, and the number of events counted on it so far.
+ * (spec/cluster/messages.mu:24)
+ */
+export type Place = Rec & { readonly ring: Ring; readonly index: number }
+
+/**
+ * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
+ * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:28)
+ */
+export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
+
+/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:30) */
+export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
+
+/**
+ * The configuration as it is stored and replicated, without status.
+ *
+ * - `lineage`: its revision, followed by the ancestors of that revision (see `cluster/revisions`).
+ * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
+ * - `defined`: for each resource, the revision at which its parameters last changed.
+ * - `imported`: the revision that was taken over from a release that stored no lineage.
+ * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:38)
+ */
+export type Configuration = Rec & {
+  readonly cluster: Cluster
+  readonly lineage: List<Revision>
+  readonly standby: SortedMap<NodeId, boolean>
+  readonly defined: SortedMap<string, Revision>
+  readonly imported: Revision | null
+  readonly edits: EditLog
+}
+
+/**
+ * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
+ * (spec/cluster/messages.mu:47)
+ */
+export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
+
+/**
+ * The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
+ *
+ * - `quorate`: votequorum on the sender reports quorum.
+ * - `fresh`: the sender has not been part of a running cluster since its daemon started.
+ * - `departed`: the sender has completed its shutdown and only has to exit.
+ * - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
+ * - `panics`: the sender's cluster has had quorum at some time.
+ * - `now`: the cluster time known to the sender, in seconds.
+ * - `own`: the sender's resource history and fail counts.
+ * - `cleanups`: resources on the sender whose cleanup is still to be done.
+ * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
+ * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
+ * (spec/cluster/messages.mu:61)
+ */
+export type Report = Rec & {
+  readonly quorate: boolean
+  readonly fresh: boolean
+  readonly departed: boolean
+  readonly since: number
+  readonly panics: boolean
+  readonly now: number
+  readonly own: Own
+  readonly cleanups: SortedSet<string>
+  readonly unprobed: SortedSet<Job>
+  readonly absences: SortedMap<NodeId, Absence>
+  readonly seen: SortedMap<NodeId, number>
+}
+
+/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:76) */
+export type Order =
+  | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
+  | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
+  | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
+  | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
+  | Rec & {
+    readonly kind: 'LeaseTicket'
+    readonly ticket: string
+    readonly validFor: number
+    readonly standby: boolean
+  }
+  | Rec & { readonly kind: 'CleanUp'; readonly resource: string }
+  | Rec & { readonly kind: 'CleanUpOn'; readonly resource: string; readonly node: NodeId }
+  | Rec & { readonly kind: 'ConfirmFenced'; readonly node: NodeId }
+  | Rec & { readonly kind: 'Fence'; readonly node: NodeId; readonly action: string }
+  | Rec & { readonly kind: 'Retire' }
+  | Rec & { readonly kind: 'Barrier' }
+
+/**
+ * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
+ * was sent on an earlier ring. (spec/cluster/messages.mu:103)
+ */
+export type CibWord =
+  | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
+  | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
+  | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
+  | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
+  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
+  | Rec & { readonly kind: 'Applied'; readonly asker: NodeId; readonly id: number }
+  | Rec & { readonly kind: 'Lists'; readonly snapshot: Snapshot }
+  | Rec & {
+    readonly kind: 'Holds'
+    readonly ring: Ring
+    readonly grants: SortedMap<string, Grant>
+    readonly revoked: SortedMap<string, Place>
+  }
+  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: Place }
+  | Rec & { readonly kind: 'FencingEnded'; readonly event: FenceEvent }
+  | Rec & { readonly kind: 'KnowsFencings'; readonly events: SortedSet<FenceEvent> }
+  | Rec & { readonly kind: 'Heartbeat'; readonly ring: Ring; readonly deadline: number | null }
+  | Rec & { readonly kind: 'HeartbeatAck'; readonly ring: Ring; readonly node: NodeId }
+  | Rec & { readonly kind: 'AwaitsReset'; readonly ring: Ring; readonly node: NodeId; readonly time: number }
+  | Rec & { readonly kind: 'Waited'; readonly ring: Ring; readonly node: NodeId }
+  | Rec & { readonly kind: 'AttributesOf'; readonly ring: Ring; readonly snapshot: AttributeSnapshot }
+  | Rec & {
+    readonly kind: 'AttributeSet'
+    readonly ring: Ring
+    readonly id: number
+    readonly update: AttributeUpdate
+    readonly since: number
+  }
+  | Rec & { readonly kind: 'AttributeFlush'; readonly ring: Ring; readonly name: string }
+  | Rec & {
+    readonly kind: 'Misses'
+    readonly ring: Ring
+    readonly satellites: SortedSet<NodeId> | null
+    readonly vetted: SortedSet<NodeId>
+  }
+  | Rec & {
+    readonly kind: 'Connects'
+    readonly ring: Ring
+    readonly gained: SortedSet<NodeId>
+    readonly broken: SortedSet<NodeId>
+  }
+  | Rec & { readonly kind: 'Relays'; readonly satellite: NodeId; readonly tenure: Tenure; readonly account: Account }
+  | Rec & { readonly kind: 'Noted'; readonly ring: Ring }
+  | Rec & { readonly kind: 'GoesOn'; readonly ring: Ring }
+  | Rec & { readonly kind: 'GivesUp'; readonly ring: Ring; readonly satellites: SortedSet<NodeId> }
+  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
+  | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
+  | Rec & { readonly kind: 'CanReload'; readonly place: Place; readonly instances: SortedSet<Instance> }
+  | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
+  | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
+  | Rec & {
+    readonly kind: 'Fenced'
+    readonly node: NodeId
+    readonly done: boolean
+    readonly succeeded: SortedSet<Call>
+  }
+  | Rec & { readonly kind: 'Unfenced'; readonly node: NodeId; readonly done: boolean }
+  | Rec & { readonly kind: 'Ticks'; readonly now: number }
+  | Rec & { readonly kind: 'Enough' }
+
+/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:179) */
+export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
+
+/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:181) */
+export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
+
+/**
+ * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
+ * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
+ * (spec/cluster/messages.mu:185)
+ */
+export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
+
+/** The result of `RunAgent`. (spec/cluster/messages.mu:187) */
+export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
+
+/**
+ * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
+ * (spec/cluster/messages.mu:189)
+ */
+export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
+
+/**
+ * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
+ * other parameters than the stored CIB has. (spec/cluster/messages.mu:192)
+ */
+export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
+
+/**
+ * Asks which of these instances differ from the CIB only in parameters that their agents can reload.
+ * (spec/cluster/messages.mu:194)
+ */
+export type CompareParameters = Rec & {
+  readonly kind: 'CompareParameters'
+  readonly place: Place
+  readonly instances: SortedSet<Instance>
+}
+
+/** The answer to `CompareParameters`. (spec/cluster/messages.mu:196) */
+export type ParametersCompared = Rec & {
+  readonly kind: 'ParametersCompared'
+  readonly place: Place
+  readonly reloadable: SortedSet<Instance>
+}
+
+/**
+ * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
+ * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
+ * (spec/cluster/messages.mu:199)
+ */
+export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
+
+/**
+ * The answer to `SubmitRequest`. `done` means that all members have applied the request.
+ * (spec/cluster/messages.mu:201)
+ */
+export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
+
+/** Withdraws an unanswered request. (spec/cluster/messages.mu:203) */
+export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
+
+/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:205) */
+export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
+
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:208) */
+export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
+
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:210) */
+export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
+
+/**
+ * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
+ * (spec/cluster/messages.mu:212)
+ */
+export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
+
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:215) */
+export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
+
+/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:217) */
+export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
+
+/**
+ * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
+ * this node's previous configuration. (spec/cluster/messages.mu:220)
+ */
+export type Synchronized = Rec & {
+  readonly kind: 'Synchronized'
+  readonly cluster: Cluster
+  readonly changed: SortedSet<string>
+}
+
+/**
+ * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
+ * (spec/cluster/messages.mu:222)
+ */
+export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
+
+/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:224) */
+export type Reconfigured = Rec & {
+  readonly kind: 'Reconfigured'
+  readonly cluster: Cluster
+  readonly changed: SortedSet<string>
+}
+
+/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:226) */
+export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
+
+/**
+ * From the leases: the granted tickets. The value is true for a ticket on standby.
+ * (spec/cluster/messages.mu:228)
+ */
+export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
+
+/**
+ * From the attributes: the transient attributes that the scheduler sees, by node and name.
+ * (spec/cluster/messages.mu:230)
+ */
+export type AttributesAre = Rec & {
+  readonly kind: 'AttributesAre'
+  readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
+}
+
+/**
+ * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
+ * (spec/cluster/messages.mu:232)
+ */
+export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
+
+/**
+ * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
+ * (spec/cluster/messages.mu:234)
+ */
+export type FencingOrdered = Rec & {
+  readonly kind: 'FencingOrdered'
+  readonly node: NodeId
+  readonly request: Request
+  readonly origin: NodeId
+}
+
+/**
+ * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
+ * (spec/cluster/messages.mu:236)
+ */
+export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
+
+/**
+ * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
+ * was computed from, since the configuration may change again in the same step.
+ * (spec/cluster/messages.mu:239)
+ */
+export type Planned = Rec & {
+  readonly kind: 'Planned'
+  readonly transition: Transition
+  readonly host: number
+  readonly cluster: Cluster
+}
+
+/**
+ * To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
+ * (spec/cluster/messages.mu:241)
+ */
+export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
+
+/** spec/cluster/messages.mu:242 */
+export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
+
+/** From the executor: the result of an operation. (spec/cluster/messages.mu:244) */
+export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
+
+/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:246) */
+export type Drain = Rec & { readonly kind: 'Drain' }
+
+/**
+ * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
+ * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:250)
+ */
+export type Expecting = Rec & {
+  readonly kind: 'Expecting'
+  readonly satellites: SortedSet<NodeId>
+  readonly unclean: SortedSet<NodeId>
+  readonly acting: boolean
+  readonly wait: number
+  readonly redefined: boolean
+}
+
+/**
+ * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
+ * (spec/cluster/messages.mu:258)
+ */
+export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
+
+/**
+ * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
+ * (spec/cluster/messages.mu:260)
+ */
+export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
+
+/**
+ * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
+ * (spec/cluster/messages.mu:262)
+ */
+export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
+
+/** A satellite has reported its whole state. (spec/cluster/messages.mu:264) */
+export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
+
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:266) */
+export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
+
+/** The result of an operation on a satellite. (spec/cluster/messages.mu:268) */
+export type RemoteRan = Rec & {
+  readonly kind: 'RemoteRan'
+  readonly node: NodeId
+  readonly job: Job
+  readonly ending: Ending
+}
+
+/** A satellite wants to shut down. (spec/cluster/messages.mu:270) */
+export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
+
+/**
+ * These satellites may start resources on this ring, which must be stored in `seen` first.
+ * (spec/cluster/messages.mu:272)
+ */
+export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
+
+/**
+ * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
+ * (spec/cluster/messages.mu:274)
+ */
+export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
+
+export const PlaceShape: RecordShape = {
+  kind: 'record',
+  name: 'Place',
+  tag: false,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'index', shape: { kind: 'int' } }],
+}
+
+export const ClusterShape: RecordShape = {
+  kind: 'record',
+  name: 'Cluster',
+  tag: false,
+  fields: [
+    { name: 'source', shape: { kind: 'text' } },
+    { name: 'cib', shape: CibShape },
+    { name: 'hosts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+  ],
+}
+
+export const ReplicaShape: RecordShape = {
+  kind: 'record',
+  name: 'Replica',
+  tag: false,
+  fields: [{ name: 'place', shape: PlaceShape }, { name: 'cluster', shape: ClusterShape }],
+}
+
+export const ConfigurationShape: RecordShape = {
+  kind: 'record',
+  name: 'Configuration',
+  tag: false,
+  fields: [
+    { name: 'cluster', shape: ClusterShape },
+    { name: 'lineage', shape: { kind: 'list', of: RevisionShape } },
+    { name: 'standby', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
+    { name: 'defined', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape } },
+    { name: 'imported', shape: { kind: 'option', of: RevisionShape } },
+    { name: 'edits', shape: EditLogShape },
+  ],
+}
+
+export const GrantShape: RecordShape = {
+  kind: 'record',
+  name: 'Grant',
+  tag: false,
+  fields: [
+    { name: 'place', shape: PlaceShape },
+    { name: 'standby', shape: { kind: 'bool' } },
+    { name: 'leased', shape: { kind: 'bool' } },
+  ],
+}
+
+export const ReportShape: RecordShape = {
+  kind: 'record',
+  name: 'Report',
+  tag: false,
+  fields: [
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'fresh', shape: { kind: 'bool' } },
+    { name: 'departed', shape: { kind: 'bool' } },
+    { name: 'since', shape: { kind: 'int' } },
+    { name: 'panics', shape: { kind: 'bool' } },
+    { name: 'now', shape: { kind: 'int' } },
+    { name: 'own', shape: OwnShape },
+    { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'unprobed', shape: { kind: 'set', of: JobShape } },
+    { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
+    { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+  ],
+}
+
+export const OrderShape: EnumShape = {
+  kind: 'enum',
+  name: 'Order',
+  cases: [
+    {
+      name: 'Configure',
+      fields: [
+        { name: 'cluster', shape: ClusterShape },
+        { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
+      ],
+    },
+    {
+      name: 'SetStandby',
+      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'on', shape: { kind: 'bool' } }],
+    },
+    { name: 'Revise', fields: [{ name: 'edit', shape: EditShape }] },
+    {
+      name: 'SetTicket',
+      fields: [
+        { name: 'ticket', shape: { kind: 'text' } },
+        { name: 'granted', shape: { kind: 'bool' } },
+        { name: 'standby', shape: { kind: 'bool' } },
+      ],
+    },
+    {
+      name: 'LeaseTicket',
+      fields: [
+        { name: 'ticket', shape: { kind: 'text' } },
+        { name: 'validFor', shape: { kind: 'duration' } },
+        { name: 'standby', shape: { kind: 'bool' } },
+      ],
+    },
+    { name: 'CleanUp', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
+    {
+      name: 'CleanUpOn',
+      fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'node', shape: { kind: 'node' } }],
+    },
+    { name: 'ConfirmFenced', fields: [{ name: 'node', shape: { kind: 'node' } }] },
+    { name: 'Fence', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }] },
+    { name: 'Retire', fields: [] },
+    { name: 'Barrier', fields: [] },
+  ],
+}
+
+export const CibWordShape: EnumShape = {
+  kind: 'enum',
+  name: 'CibWord',
+  cases: [
+    { name: 'HasDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
+    {
+      name: 'Offers',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'revision', shape: RevisionShape },
+        { name: 'served', shape: { kind: 'bool' } },
+      ],
+    },
+    {
+      name: 'Hands',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
+    },
+    { name: 'KeepsAside', fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }] },
+    {
+      name: 'Asked',
+      fields: [
+        { name: 'id', shape: { kind: 'int' } },
+        { name: 'order', shape: OrderShape },
+        { name: 'base', shape: { kind: 'int' } },
+      ],
+    },
+    { name: 'Applied', fields: [{ name: 'asker', shape: { kind: 'node' } }, { name: 'id', shape: { kind: 'int' } }] },
+    { name: 'Lists', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
+    {
+      name: 'Holds',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape } },
+        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape } },
+      ],
+    },
+    {
+      name: 'Expired',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'ticket', shape: { kind: 'text' } },
+        { name: 'place', shape: PlaceShape },
+      ],
+    },
+    { name: 'FencingEnded', fields: [{ name: 'event', shape: FenceEventShape }] },
+    { name: 'KnowsFencings', fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }] },
+    {
+      name: 'Heartbeat',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'deadline', shape: { kind: 'option', of: { kind: 'duration' } } },
+      ],
+    },
+    { name: 'HeartbeatAck', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    {
+      name: 'AwaitsReset',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'node', shape: { kind: 'node' } },
+        { name: 'time', shape: { kind: 'duration' } },
+      ],
+    },
+    { name: 'Waited', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    {
+      name: 'AttributesOf',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'snapshot', shape: AttributeSnapshotShape }],
+    },
+    {
+      name: 'AttributeSet',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'id', shape: { kind: 'int' } },
+        { name: 'update', shape: AttributeUpdateShape },
+        { name: 'since', shape: { kind: 'int' } },
+      ],
+    },
+    { name: 'AttributeFlush', fields: [{ name: 'ring', shape: RingShape }, { name: 'name', shape: { kind: 'text' } }] },
+    {
+      name: 'Misses',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'satellites', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
+        { name: 'vetted', shape: { kind: 'set', of: { kind: 'node' } } },
+      ],
+    },
+    {
+      name: 'Connects',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'gained', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'broken', shape: { kind: 'set', of: { kind: 'node' } } },
+      ],
+    },
+    {
+      name: 'Relays',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'tenure', shape: TenureShape },
+        { name: 'account', shape: AccountShape },
+      ],
+    },
+    { name: 'Noted', fields: [{ name: 'ring', shape: RingShape }] },
+    { name: 'GoesOn', fields: [{ name: 'ring', shape: RingShape }] },
+    {
+      name: 'GivesUp',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
+      ],
+    },
+    { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
+    {
+      name: 'InDoubt',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
+    },
+    {
+      name: 'CanReload',
+      fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+    },
+    { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
+    { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
+    {
+      name: 'Fenced',
+      fields: [
+        { name: 'node', shape: { kind: 'node' } },
+        { name: 'done', shape: { kind: 'bool' } },
+        { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
+      ],
+    },
+    {
+      name: 'Unfenced',
+      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'done', shape: { kind: 'bool' } }],
+    },
+    { name: 'Ticks', fields: [{ name: 'now', shape: { kind: 'int' } }] },
+    { name: 'Enough', fields: [] },
+  ],
+}
+
+export const AnnounceShape: RecordShape = {
+  kind: 'record',
+  name: 'Announce',
+  tag: true,
+  fields: [{ name: 'word', shape: CibWordShape }],
+}
+
+export const AnnouncedShape: RecordShape = {
+  kind: 'record',
+  name: 'Announced',
+  tag: true,
+  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const RunShape: RecordShape = {
+  kind: 'record',
+  name: 'Run',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: NoticeShape } }],
+}
+
+export const EndedShape: RecordShape = {
+  kind: 'record',
+  name: 'Ended',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+}
+
+export const SettlesShape: RecordShape = {
+  kind: 'record',
+  name: 'Settles',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const InheritedShape: RecordShape = {
+  kind: 'record',
+  name: 'Inherited',
+  tag: true,
+  fields: [{ name: 'probes', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } } }],
+}
+
+export const CompareParametersShape: RecordShape = {
+  kind: 'record',
+  name: 'CompareParameters',
+  tag: true,
+  fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+}
+
+export const ParametersComparedShape: RecordShape = {
+  kind: 'record',
+  name: 'ParametersCompared',
+  tag: true,
+  fields: [{ name: 'place', shape: PlaceShape }, { name: 'reloadable', shape: { kind: 'set', of: InstanceShape } }],
+}
+
+export const AskShape: RecordShape = {
+  kind: 'record',
+  name: 'Ask',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: OrderShape }],
+}
+
+export const AnswerShape: RecordShape = {
+  kind: 'record',
+  name: 'Answer',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'done', shape: { kind: 'bool' } }],
+}
+
+export const WithdrawShape: RecordShape = {
+  kind: 'record',
+  name: 'Withdraw',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }],
+}
+
+export const ClockShape: RecordShape = {
+  kind: 'record',
+  name: 'Clock',
+  tag: true,
+  fields: [{ name: 'now', shape: { kind: 'int' } }],
+}
+
+export const ShutdownEscalatedShape: RecordShape = { kind: 'record', name: 'ShutdownEscalated', tag: true, fields: [] }
+
+export const FencedAliveShape: RecordShape = { kind: 'record', name: 'FencedAlive', tag: true, fields: [] }
+
+export const TicketStoppedShape: RecordShape = {
+  kind: 'record',
+  name: 'TicketStopped',
+  tag: true,
+  fields: [{ name: 'ticket', shape: { kind: 'text' } }],
+}
+
+export const FirstCibShape: RecordShape = {
+  kind: 'record',
+  name: 'FirstCib',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }],
+}
+
+export const LoadedShape: RecordShape = {
+  kind: 'record',
+  name: 'Loaded',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }],
+}
+
+export const SynchronizedShape: RecordShape = {
+  kind: 'record',
+  name: 'Synchronized',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
+}
+
+export const ServingShape: RecordShape = {
+  kind: 'record',
+  name: 'Serving',
+  tag: true,
+  fields: [{ name: 'quorate', shape: { kind: 'bool' } }],
+}
+
+export const ReconfiguredShape: RecordShape = {
+  kind: 'record',
+  name: 'Reconfigured',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
+}
+
+export const ObeyShape: RecordShape = {
+  kind: 'record',
+  name: 'Obey',
+  tag: true,
+  fields: [{ name: 'order', shape: OrderShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const TicketsAreShape: RecordShape = {
+  kind: 'record',
+  name: 'TicketsAre',
+  tag: true,
+  fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
+}
+
+export const AttributesAreShape: RecordShape = {
+  kind: 'record',
+  name: 'AttributesAre',
+  tag: true,
+  fields: [
+    {
+      name: 'written',
+      shape: {
+        kind: 'map',
+        key: { kind: 'node' },
+        of: { kind: 'map', key: { kind: 'text' }, of: AttributeValueShape },
+      },
+    },
+  ],
+}
+
+export const FencingNeededShape: RecordShape = {
+  kind: 'record',
+  name: 'FencingNeeded',
+  tag: true,
+  fields: [{ name: 'requests', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape } }],
+}
+
+export const FencingOrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'FencingOrdered',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'request', shape: RequestShape },
+    { name: 'origin', shape: { kind: 'node' } },
+  ],
+}
+
+export const DepartingShape: RecordShape = {
+  kind: 'record',
+  name: 'Departing',
+  tag: true,
+  fields: [{ name: 'vacant', shape: { kind: 'bool' } }],
+}
+
+export const PlannedShape: RecordShape = {
+  kind: 'record',
+  name: 'Planned',
+  tag: true,
+  fields: [
+    { name: 'transition', shape: TransitionShape },
+    { name: 'host', shape: { kind: 'int' } },
+    { name: 'cluster', shape: ClusterShape },
+  ],
+}
+
+export const ExecuteShape: RecordShape = {
+  kind: 'record',
+  name: 'Execute',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'action', shape: { kind: 'int' } }],
+}
+
+export const CancelRecurringShape: RecordShape = {
+  kind: 'record',
+  name: 'CancelRecurring',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const FinishedShape: RecordShape = {
+  kind: 'record',
+  name: 'Finished',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+}
+
+export const DrainShape: RecordShape = { kind: 'record', name: 'Drain', tag: true, fields: [] }
+
+export const ExpectingShape: RecordShape = {
+  kind: 'record',
+  name: 'Expecting',
+  tag: true,
+  fields: [
+    { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'unclean', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'acting', shape: { kind: 'bool' } },
+    { name: 'wait', shape: { kind: 'duration' } },
+    { name: 'redefined', shape: { kind: 'bool' } },
+  ],
+}
+
+export const DirectedShape: RecordShape = {
+  kind: 'record',
+  name: 'Directed',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'directive', shape: DirectiveShape }],
+}
+
+export const RemotesSettledShape: RecordShape = {
+  kind: 'record',
+  name: 'RemotesSettled',
+  tag: true,
+  fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const AllKnowSatellitesShape: RecordShape = { kind: 'record', name: 'AllKnowSatellites', tag: true, fields: [] }
+
+export const RemoteFoundShape: RecordShape = {
+  kind: 'record',
+  name: 'RemoteFound',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: OwnShape }],
+}
+
+export const RemoteLostShape: RecordShape = {
+  kind: 'record',
+  name: 'RemoteLost',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const RemoteRanShape: RecordShape = {
+  kind: 'record',
+  name: 'RemoteRan',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'job', shape: JobShape },
+    { name: 'ending', shape: EndingShape },
+  ],
+}
+
+export const RemoteRetiresShape: RecordShape = {
+  kind: 'record',
+  name: 'RemoteRetires',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const RemotesSeenShape: RecordShape = {
+  kind: 'record',
+  name: 'RemotesSeen',
+  tag: true,
+  fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const ProceedShape: RecordShape = {
+  kind: 'record',
+  name: 'Proceed',
+  tag: true,
+  fields: [{ name: 'without', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
+
+/**
+ * The id of the `Barrier` by which a node that shuts down confirms that all members have recorded its clean shutdown.
+ */
+export const shutdownBarrierId: number = 0
+
+/** spec/cluster/messages.mu:276 */
+export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
+  return setOf<NodeId>(
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '276:96'))).map(([n, h]) => n),
+  )
+}
+
+/** spec/cluster/messages.mu:277 */
+export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
+  return without(keysOf(cluster.hosts), satellitesOf(cluster))
+}
+
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:280) */
+export function precedes(one: Place, other: Place): boolean {
+  return one.ring.seq !== other.ring.seq
+    ? one.ring.seq < other.ring.seq
+    : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
+}
+
+/** A boolean as the value of an attribute. (spec/cluster/messages.mu:286) */
+export function booleanValue(on: boolean): Value {
+  return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
+}
+
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:290) */
+export function withTransientAttributes(
+  given2: Cluster,
+  written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
+): Cluster {
+  let cluster: Cluster = given2
+  for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
+    cluster = alter(cluster, {
+      cib: alter(cluster.cib, {
+        nodes: replaceAt(
+          cluster.cib.nodes,
+          h,
+          withAttributes(itemAt(given2.cib.nodes, h, '293:44'), valueAt(written, n, '293:64')),
+          '293:5',
+        ),
+      }),
+    })
+  }
+  return cluster
+}
