@@ -29,7 +29,7 @@ import {
   RenewingShape,
   type Standing,
   StandingShape,
-} from '../ticket/ticket.ts'
+} from '../ticket/messages.ts'
 
 /**
  * Decides whether a site may own a ticket, and computes its offer. The inputs are the operator's bid, the site's attributes, its
@@ -349,7 +349,7 @@ function react(name: string): Reaction<CandidacyWork> {
 function onStart(x: CandidacyWork): void {
   const { config } = x
   if (!x.asked(16, !config.floating)) return x.refuse(16) // the stored state of a floating member may be outdated
-  changed(x)
+  applyBid(x)
 }
 
 /** spec/ticket/candidacy.mu:153 */
@@ -357,14 +357,14 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   const { state } = x
   state.bid = x.wrote(17, stored)
   state.attributes = x.wrote(18, all)
-  changed(x)
+  applyBid(x)
 }
 
 /** spec/ticket/candidacy.mu:158 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(19, next)
-  changed(x)
+  applyBid(x)
 }
 
 /** spec/ticket/candidacy.mu:162 */
@@ -392,7 +392,7 @@ function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: Partiti
   }
   if (!x.asked(23, state.surveying)) return x.refuse(23) // no election waits
   state.surveying = x.wrote(24, false)
-  consult(x, false)
+  checkEligibility(x, false)
 }
 
 /** spec/ticket/candidacy.mu:185 */
@@ -414,7 +414,7 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   if (x.asked(26, state.surveying)) {
     x.emit(SurveyCluster$({ kind: 'SurveyCluster' }))
   } else {
-    consult(x, byOperator)
+    checkEligibility(x, byOperator)
   }
 }
 
@@ -438,13 +438,13 @@ function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEn
   const { state } = x
   if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
   x.cancel(deadline)
-  conclude(x, now)
+  recordHandlerResult(x, now)
 }
 
 /** spec/ticket/candidacy.mu:242 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
-  conclude(x, false)
+  recordHandlerResult(x, false)
 }
 
 /** spec/ticket/candidacy.mu:254 */
@@ -468,7 +468,7 @@ function publish(x: CandidacyWork): void {
 }
 
 /** spec/ticket/candidacy.mu:169 */
-function changed(x: CandidacyWork): void {
+function applyBid(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
     runHandler(x)
@@ -495,7 +495,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
 }
 
 /** spec/ticket/candidacy.mu:210 */
-function consult(x: CandidacyWork, byOperator: boolean): void {
+function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
     x.emit(Consulted$({ kind: 'Consulted', obstacle: obstacle(x, byOperator), available: isAvailable(x) }))
@@ -528,7 +528,7 @@ function runHandler(x: CandidacyWork): void {
 }
 
 /** spec/ticket/candidacy.mu:246 */
-function conclude(x: CandidacyWork, now: boolean): void {
+function recordHandlerResult(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(13, now)
   x.arm(recent, config.fresh)
@@ -685,7 +685,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: 'a578dc6539c3799a29c9e5a13e259e20623f7f98b50ebbcda8546ee0419b0a14',
+  hash: '27e61742d8b30beb21821dfaf727f8e0540b0f16f705c986b48cb5f6e9268440',
   config: settings.fields,
   phases: [],
   state: rules.state,

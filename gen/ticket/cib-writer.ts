@@ -28,7 +28,7 @@ import {
   SiteUnavailableShape,
   type WriteTicket,
   WriteTicketShape,
-} from '../ticket/ticket.ts'
+} from '../ticket/messages.ts'
 
 /**
  * Keeps the CIB of a site at the latest request of `Ticket` or `ManualTicket`, and decides when the resources of the ticket have stopped.
@@ -378,13 +378,13 @@ function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
     x.arm(repeat, config.retry)
   } else if (outcome.kind === 'NodeWrote') {
     const { stopped } = outcome
-    written(x, entry, reports, stopped ? 'AllStopped' : null, config.nodeRefresh)
+    completeWrite(x, entry, reports, stopped ? 'AllStopped' : null, config.nodeRefresh)
   } else if (outcome.kind === 'PacemakerWrote') {
     const { dcState, stopped: stopped2 } = outcome
     const status: SiteStatus | null = (statusIsComplete(dcState) && stopped2 ? 'AllStopped' : null) as SiteStatus | null
-    written(x, entry, reports, status, config.pacemakerRefresh)
+    completeWrite(x, entry, reports, status, config.pacemakerRefresh)
   } else {
-    written(x, entry, reports, 'Unobserved', null)
+    completeWrite(x, entry, reports, 'Unobserved', null)
   }
   if (x.asked(30, state.pending)) {
     call(x)
@@ -446,7 +446,7 @@ function call(x: TicketWriterWork): void {
 }
 
 /** spec/ticket/cib-writer.mu:170 */
-function written(
+function completeWrite(
   x: TicketWriterWork,
   entry: TicketEntry,
   reports: boolean,
@@ -589,7 +589,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: '6a2b6c52dbae2de46811829f7e580d1e49fb69f2afd926ce0a963f59726a5c93',
+  hash: '493d8c71da5621296e812238752d4fb50e91a21b39667c2b90ac41cd8ee513ad',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -37,7 +37,7 @@ import {
   type Result,
   type RevokeCompleted,
   RevokeCompletedShape,
-} from '../ticket/ticket.ts'
+} from '../ticket/messages.ts'
 
 /**
  * Delivers an operator's revoke or release to the owner of the ticket.
@@ -125,7 +125,7 @@ function react(name: string): Reaction<ForwarderWork> {
 
 /** spec/ticket/forwarder.mu:25 */
 function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
-  ask(x, command, Errand$({ owners, term, silences: 0 }))
+  sendForward(x, command, Errand$({ owners, term, silences: 0 }))
 }
 
 /** spec/ticket/forwarder.mu:34 */
@@ -133,7 +133,7 @@ function onPoll(x: ForwarderWork, { command }: Poll): void {
   const { config, state } = x
   const pending = valueAt(state.errands, command, '35:19')
   if (x.asked(2, pending.silences <= int(config.retries - 1, '36:28'))) {
-    ask(x, command, alter(pending, { silences: int(pending.silences + 1, '37:45') }))
+    sendForward(x, command, alter(pending, { silences: int(pending.silences + 1, '37:53') }))
   } else {
     finish(x, command)
     x.emit(Answered$({
@@ -149,7 +149,7 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
   // no such command is outstanding
   if (!x.asked(
     3,
-    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '45:47').owners, peer),
+    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '45:51').owners, peer),
   )) return x.refuse(3)
   matched: {
     if (progress === 'Accepted') {
@@ -167,7 +167,7 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
           put(
             state.errands,
             command,
-            alter(valueAt(state.errands, command, '51:61'), {
+            alter(valueAt(state.errands, command, '51:65'), {
               owners: without(valueAt(state.errands, command, '52:9').owners, setOf<NodeId>([peer])),
             }),
           ),
@@ -199,7 +199,7 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
 }
 
 /** spec/ticket/forwarder.mu:28 */
-function ask(x: ForwarderWork, command: Command, pending: Errand): void {
+function sendForward(x: ForwarderWork, command: Command, pending: Errand): void {
   const { config, state } = x
   state.errands = x.wrote(0, put(state.errands, command, pending))
   x.send(Forward$({ kind: 'Forward', command, term: pending.term }), pending.owners)
@@ -228,13 +228,13 @@ const settings: Settings<ForwarderConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'errands[command] := pending', field: 'errands' },
-  /* 1 */ { kind: 'assign', file, line: 69, column: 5, text: 'errands := errands - { command }', field: 'errands' },
-  /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'pending.silences <= config.retries - 1' },
-  /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'no such command is outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 48, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
-  /* 5 */ { kind: 'where', file, line: 51, column: 22, text: 'errands[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 51, column: 61, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
+  /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'outstanding[command] := pending', field: 'errands' },
+  /* 1 */ { kind: 'assign', file, line: 69, column: 5, text: 'outstanding := outstanding - { command }', field: 'errands' },
+  /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'pending.timeouts <= config.retries - 1' },
+  /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'command in keys(outstanding) and peer in outstanding[command].owners', reason: 'no such command is outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 48, column: 9, text: 'outstanding[command].timeouts := -1', field: 'errands' },
+  /* 5 */ { kind: 'where', file, line: 51, column: 22, text: 'outstanding[command].owners != { peer }' },
+  /* 6 */ { kind: 'assign', file, line: 51, column: 65, text: 'outstanding[command].owners := outstanding[command].owners - { peer }', field: 'errands' },
   /* 7 */ { kind: 'if', file, line: 63, column: 12, text: 'command == ToRevoke' },
 ]
 
@@ -256,7 +256,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: 'bc6dacda172715efd7bbfda87b6d794166495463b74b5f7f3815e16528d8a2ef',
+  hash: '38cf66ece278f83fb54037c3fabdf5864c7fd3290e3fd963034285eaa2aed273',
   config: settings.fields,
   phases: [],
   state: rules.state,

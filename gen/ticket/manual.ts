@@ -75,7 +75,7 @@ import {
   UpdateShape,
   type WriteTicket,
   WriteTicketShape,
-} from '../ticket/ticket.ts'
+} from '../ticket/messages.ts'
 
 /**
  * A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
@@ -264,7 +264,7 @@ function onShutDown(x: ManualTicketWork): void {
 /** spec/ticket/manual.mu:103 */
 function onRenew(x: ManualTicketWork): void {
   x.emit(Renewing$({ kind: 'Renewing' }))
-  beat(x)
+  sendHeartbeat(x)
 }
 
 /** spec/ticket/manual.mu:113 */
@@ -272,7 +272,7 @@ function onAgain(x: ManualTicketWork): void {
   const { config, state } = x
   state.retry = x.wrote(26, int(state.retry + 1, '114:14'))
   if (x.asked(27, state.retry <= config.retries)) {
-    repeat(x)
+    sendRequest(x)
   }
 }
 
@@ -290,7 +290,7 @@ function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
   if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // the rejection names no second owner
-  note(x, peer)
+  recordOwner(x, peer)
   state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
 }
 
@@ -355,9 +355,9 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
     peer,
   )
   if (x.asked(38, granted(x))) {
-    beat(x)
+    sendHeartbeat(x)
   } else if (x.asked(39, known)) {
-    write(x)
+    writeGrant(x)
   }
 }
 
@@ -400,7 +400,7 @@ function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: St
   if (x.asked(49, !willing)) {
     revoke(x)
   } else if (x.asked(50, changed && !state.revoking)) {
-    write(x)
+    writeGrant(x)
   }
 }
 
@@ -442,13 +442,13 @@ function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or no stop is known
   if (!x.asked(57, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(57)
-  stopped(x)
+  completeRevoke(x)
 }
 
 /** spec/ticket/manual.mu:79 */
 function acquire(x: ManualTicketWork): void {
   const { self } = x
-  note(x, self)
+  recordOwner(x, self)
   serve(x)
 }
 
@@ -458,13 +458,13 @@ function serve(x: ManualTicketWork): void {
   if (x.asked(0, state.revoking)) {
     drain(x)
   } else {
-    write(x)
+    writeGrant(x)
   }
-  beat(x)
+  sendHeartbeat(x)
 }
 
 /** spec/ticket/manual.mu:87 */
-function write(x: ManualTicketWork): void {
+function writeGrant(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
   x.emit(WriteTicket$({
@@ -478,7 +478,7 @@ function write(x: ManualTicketWork): void {
 }
 
 /** spec/ticket/manual.mu:91 */
-function note(x: ManualTicketWork, owner: NodeId): void {
+function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
@@ -490,23 +490,23 @@ function note(x: ManualTicketWork, owner: NodeId): void {
 }
 
 /** spec/ticket/manual.mu:99 */
-function beat(x: ManualTicketWork): void {
+function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
   x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '100:5'))
-  ask(x, 'OfHeartbeat')
+  beginRequest(x, 'OfHeartbeat')
 }
 
 /** spec/ticket/manual.mu:107 */
-function ask(x: ManualTicketWork, request: Request): void {
+function beginRequest(x: ManualTicketWork, request: Request): void {
   const { state } = x
   state.asked = x.wrote(5, request)
   state.acked = x.wrote(6, emptySet<NodeId>())
   state.retry = x.wrote(7, 0)
-  repeat(x)
+  sendRequest(x)
 }
 
 /** spec/ticket/manual.mu:117 */
-function repeat(x: ManualTicketWork): void {
+function sendRequest(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(8, state.asked === 'OfRevoke')) {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), without(others(x), state.acked))
@@ -520,10 +520,10 @@ function repeat(x: ManualTicketWork): void {
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   const { self, state } = x
   const known = has(state.owners, owner)
-  note(x, owner)
+  recordOwner(x, owner)
   state.term = x.wrote(9, Math.max(state.term, theirs))
   if (x.asked(10, !known && !granted(x))) {
-    write(x)
+    writeGrant(x)
   }
   if (x.asked(11, size(state.owners) > 1)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([owner, self])))
@@ -544,18 +544,18 @@ function drain(x: ManualTicketWork): void {
   if (x.asked(14, config.reports)) {
     x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: 0 }))
   } else {
-    stopped(x)
+    completeRevoke(x)
   }
 }
 
 /** spec/ticket/manual.mu:239 */
-function stopped(x: ManualTicketWork): void {
+function completeRevoke(x: ManualTicketWork): void {
   const { self, state } = x
   state.revoking = x.wrote(15, false)
   state.owners = x.wrote(16, without(state.owners, setOf<NodeId>([self])))
   x.cancel(renew)
-  write(x)
-  ask(x, 'OfRevoke')
+  writeGrant(x)
+  beginRequest(x, 'OfRevoke')
   x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
 }
 
@@ -647,7 +647,7 @@ const sites: readonly Site[] = [
   /* 36 */ { kind: 'if', file, line: 158, column: 8, text: 'granted()' },
   /* 37 */ { kind: 'assign', file, line: 170, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
   /* 38 */ { kind: 'if', file, line: 172, column: 8, text: 'granted()' },
-  /* 39 */ { kind: 'if', file, line: 172, column: 37, text: 'known' },
+  /* 39 */ { kind: 'if', file, line: 172, column: 46, text: 'known' },
   /* 40 */ { kind: 'if', file, line: 178, column: 8, text: 'not self in config.sites' },
   /* 41 */ { kind: 'if', file, line: 180, column: 15, text: 'granted() and not revoking' },
   /* 42 */ { kind: 'if', file, line: 182, column: 15, text: 'revoking or owners != {} and not immediate' },
@@ -702,7 +702,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: '41a35edfde50bb4ceda9a21e1eb5c4d4077699dba31d8ca5fb68ef9a4f93a2b6',
+  hash: 'b8ea2724c2f400b489b8178e5102eb9c3402364a81c40f3e044d6f5aec0896ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -35,7 +35,7 @@ import {
   ResumeShape,
   type WriteTicket,
   WriteTicketShape,
-} from '../ticket/ticket.ts'
+} from '../ticket/messages.ts'
 
 /**
  * Converts a survey of the site's cluster into signals for the other machines of a member: the partition of its node (`PartitionIs`),
@@ -277,7 +277,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: 'fc234b87accb28842e66e54255c49a513ec47847f37c734c84ab3e2586747819',
+  hash: '0f2f39196504217682e49386da563d5d4957bb49f36a37bf235a630411eb2b04',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,2 +1,50 @@
 /// How `Ticket` reacts to bids: a site with a bid starts an election for a ticket without an owner, and the owner releases the ticket
 /// when it becomes unwilling or a higher bidder asks for a fail-back. `ticket/bids` compares the offers.
+
+use ticket/bids: Offer, reclaims, wouldTake
+use ticket/messages: AskStatus, CandidacyChanged
+
+part of Ticket {
+  on CandidacyChanged(offer: newOffer, value: bid, willing: isWilling, principal: actsForSite) {
+    let wasSilent = isSilent()
+    if newOffer != offer and phase == Follower and armed(expires) {
+      send AskStatus to leader ?? self
+    }
+    offer := newOffer
+    value := bid
+    willing := isWilling
+    principal := actsForSite
+    if isSilent() and not wasSilent {
+      leaveProtocol()
+    } else if wasSilent and not isSilent() {
+      joinProtocol()
+    }
+    if phase == Leader and not willing { release() }
+    when newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked
+      else "this site has no reason to start an election"
+    vacant := true
+    if phase == Init and not armed(retryTimeout) { arm retryTimeout }
+    if phase == Follower and not armed(retryTimeout) and not consulting { arm delay }
+  }
+
+  routine ownOffer(): Offer? { return if armed(abstain) then None else offer }
+
+  /// Records the offer of a site, and releases the ticket for a fail-back. The site must claim the ticket in two rounds, so that a
+  /// brief contact does not move it.
+  routine recordOffer(peerOffer: Offer?, peer: Node) {
+    when config.assisted and peer in config.sites else "bids are off, or the peer is not a site"
+    takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }
+    claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }
+    when get(claims, peer) ?? round != round and not armed(damping) and not releasing else "no fail-back is due"
+    arm damping
+    release()
+  }
+
+  on abstain in Follower {
+    if leader == None and not armed(retryTimeout) { arm delay }
+  }
+
+  ignore abstain in Init, Candidate, Leader because "it is decided"
+
+  ignore damping in Init, Follower, Candidate, Leader because "the timer only measures time"
+}

@@ -7,7 +7,7 @@
 /// Invariants: at most one partition of a site acts for it (`onePrincipal`, in `SiteSplits`), and a site that bids 0 is never granted
 /// the ticket (`neverToBidZero`, in `RegistryWithdrawsEarly`).
 
-use ticket/ticket: Obstacle, Standing, Consult, Consulted, Renewing
+use ticket/messages: Obstacle, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
 use ticket/bids: Bid, Offer
 
 /// An `attr-prereq`. It applies to grants by an operator, or else to elections.
@@ -135,7 +135,7 @@ machine Candidacy {
   }
 
   routine publish() {
-    emit Standing(
+    emit CandidacyChanged(
       offer: offer(),
       value: bidValue(),
       willing: not isWithdrawn() and passed ?? true,
@@ -148,16 +148,16 @@ machine Candidacy {
 
   on start {
     when not config.floating else "the stored state of a floating member may be outdated"
-    changed()
+    applyBid()
   }
   on Restore(bid: stored, attributes: all) {
     bid := stored
     attributes := all
-    changed()
+    applyBid()
   }
   on SetBid(bid: next) {
     bid := next
-    changed()
+    applyBid()
   }
   on SetAttribute(name, value) {
     attributes := match value {
@@ -166,7 +166,7 @@ machine Candidacy {
     }
     publish()
   }
-  routine changed() {
+  routine applyBid() {
     publish()
     if bidValue() > 0 { runHandler() }
   }
@@ -180,7 +180,7 @@ machine Candidacy {
     }
     when surveying else "no election waits"
     surveying := false
-    consult(false)
+    checkEligibility(false)
   }
   on report { observe(None, unavailable) }
   routine observe(now: Partition?, down: bool) {
@@ -203,13 +203,13 @@ machine Candidacy {
   // ---------------------------------------------------------------- the handler
 
   /// A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
-  on Consult(byOperator) {
+  on CheckEligibility(byOperator) {
     surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)
-    if surveying { emit SurveyCluster } else { consult(byOperator) }
+    if surveying { emit SurveyCluster } else { checkEligibility(byOperator) }
   }
-  routine consult(byOperator: bool) {
+  routine checkEligibility(byOperator: bool) {
     if obstacle(byOperator) is Some(_) or not config.handler {
-      emit Consulted(obstacle: obstacle(byOperator), available: isAvailable())
+      emit EligibilityChecked(obstacle: obstacle(byOperator), available: isAvailable())
     } else if armed(recent) and not byOperator {
       answer()
     } else {
@@ -218,7 +218,7 @@ machine Candidacy {
     }
   }
   routine answer() {
-    emit Consulted(obstacle: if passed ?? false then None else Some(HandlerFailed))
+    emit EligibilityChecked(obstacle: if passed ?? false then None else Some(HandlerFailed))
   }
 
   /// The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly.
@@ -237,13 +237,13 @@ machine Candidacy {
   on HandlerEnded(run: which, passed: now) {
     when which == run and armed(deadline) else "it was killed"
     cancel deadline
-    conclude(now)
+    recordHandlerResult(now)
   }
   on deadline {
     emit KillHandler
-    conclude(false)
+    recordHandlerResult(false)
   }
-  routine conclude(now: bool) {
+  routine recordHandlerResult(now: bool) {
     passed := Some(now)
     arm recent
     arm probe

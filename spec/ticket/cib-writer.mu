@@ -8,7 +8,7 @@
 /// `CibWritten`, and `SiteReported` follows once the resources have stopped. The models derived from `SitesKill` and `OutageRules`
 /// check that the service never runs at two sites (`once`).
 
-use ticket/ticket: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
+use ticket/messages: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
 
 type TicketEntry = Granted | Standby | Revoked
 
@@ -152,7 +152,7 @@ machine TicketWriter {
         report(reports, statusWithoutNode(absenceBy(shutdown, reached)))
         arm repeat
       }
-      NodeWrote(stopped) => written(
+      NodeWrote(stopped) => completeWrite(
         entry,
         reports,
         if stopped then Some(AllStopped) else None,
@@ -160,14 +160,14 @@ machine TicketWriter {
       )
       PacemakerWrote(dcState, stopped) => {
         let status = if statusIsComplete(dcState) and stopped then Some(AllStopped) else None
-        written(entry, reports, status, Some(config.pacemakerRefresh))
+        completeWrite(entry, reports, status, Some(config.pacemakerRefresh))
       }
-      CommandWrote => written(entry, reports, Some(Unobserved), None)
+      CommandWrote => completeWrite(entry, reports, Some(Unobserved), None)
     }
     if pending { call() }
   }
 
-  routine written(entry: TicketEntry, reports: bool, status: SiteStatus?, refresh: duration?) {
+  routine completeWrite(entry: TicketEntry, reports: bool, status: SiteStatus?, refresh: duration?) {
     reached := true
     committed := entry == Granted
     let revokes = entry == Standby and status == Some(AllStopped)

@@ -1,2 +1,247 @@
 /// The election of an owner, as in Raft: a candidate needs the votes of a majority in its term. It concedes to a voter with a higher
 /// bid. The winner does not have the grant yet: it must first obtain a lease (`ticket/lease`).
+
+use ticket/bids: outbids
+use ticket/messages: Reason, Refusal, RequestVote, VoteFor, Rejected, GrantTicket, Answered, Declined, Elected,
+  CheckEligibility, EligibilityChecked
+
+part of Ticket {
+  on delay in Follower { elect(reason) }
+
+  ignore delay in Init, Candidate, Leader because "it is decided"
+
+  /// Starts an election, after an eligibility check. A site that has to finish a revoke, or already has the grant, skips the check.
+  routine elect(why: Reason) {
+    when not retired and not isSilent() and isSite() else "this member cannot own the ticket"
+    when why == Admin or revoking or not armed(abstain) else "the other sites go first"
+    if config.assisted and not revoking and not (renewsInheritedGrant() and granted) {
+      when why == Admin or not consulting else "it has asked"
+      reason := why
+      consulting := true
+      emit CheckEligibility(byOperator: why == Admin)
+    } else {
+      campaign(why)
+    }
+  }
+
+  /// Whether this is a former owner whose resources may still be active. It reacquires the ticket regardless of its bid, and releases
+  /// it when they have stopped.
+  fn isStopping(): bool = reacquiresWhileActive() and active and reason == Reacquire
+
+  /// A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
+  /// lease expire, as if it had stayed down.
+  on EligibilityChecked(obstacle, available) {
+    when consulting else "it is decided"
+    consulting := false
+    match obstacle {
+      None => campaign(reason)
+      Some(_) where isStopping() and (available or not unverified) => campaign(reason)
+      Some(one) => {
+        if reason == Admin {
+          emit Declined(obstacle: one)
+          forced := false
+          cancel commit
+          reason := TicketLost
+        }
+        if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }
+        if vacant or phase == Follower and not revoked { arm retryTimeout }
+      }
+    }
+  }
+
+  /// Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
+  routine campaign(why: Reason) {
+    consulting := false
+    if committed >= term { term := term + 1 }
+    term := max(term, votedTerm + 1, lastOwned + 1)
+    become Candidate
+    leader := None
+    votedFor := Some(self)
+    votes := { self: self }
+    reason := why
+    cancel delay
+    cancel expires
+    send RequestVote(term, reason: why, lastOwned: if ordersByLastOwned() then Some(lastOwned) else None) to others()
+    arm retryTimeout
+  }
+
+  /// Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
+  routine skipTo(theirs: int) {
+    term := max(term, theirs)
+    if skipsContestedTerms() { committed := term }
+  }
+
+  on RequestVote(term: theirs, reason: why, lastOwned: theirOwned) from peer {
+    when not isSilent() else "another partition may act for this site"
+    let owned = armed(expires) and leader != Some(peer)
+    // This member may still hold the lease of an owner that has released the ticket.
+    let givenAway = why == StepDown and leader != Some(self) and not honoursRunningLease()
+    if revoked and theirOwned ?? -1 > lastOwned { learnOfGrant(theirOwned ?? -1) }
+    // The candidate has missed the revoke. Without `lastOwned`, a former owner may also know of a later grant.
+    let outdated =
+      if theirOwned is Some(_) then why != Admin
+      else why == TicketLost or ordersByLastOwned() and why == Reacquire and theirs <= committed
+    if revoked and outdated {
+      send Rejected(
+        result: YouOutdated,
+        leader: None,
+        term: if ordersByLastOwned() then lastOwned else term,
+        validFor: 0s
+      ) to peer
+    } else if owned and not givenAway {
+      reject(TermStillValid, peer)
+    } else if theirs < term or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm {
+      reject(TermOutdated, peer)
+    } else if not armed(hold) {
+      vote(peer, theirs)
+    }
+  }
+
+  routine reject(why: Refusal, peer: Node) {
+    send Rejected(result: why, leader: leader, term: term, validFor: left(expires)) to peer
+  }
+
+  routine recordVote(choice: Node) {
+    votedTerm := term
+    votedCandidate := Some(choice)
+  }
+
+  /// Votes once in each term. A site that was waiting to start its own election lets this one end first.
+  routine vote(peer: Node, theirs: int) {
+    let newer = theirs > term
+    if newer {
+      term := theirs
+      votedFor := None
+    }
+    votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)
+    if votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer) { recordVote(peer) }
+    if not armed(expires) {
+      leader := None
+      cancel lost
+    }
+    let own = ownOffer()
+    // An owner that asks again is not outbid: only a fail-back takes the ticket from it.
+    send VoteFor(leader: votedFor, term: term, offer: if armed(expires) then None else own) to peer
+    when phase == Follower or phase == Candidate and newer else "this member has no election of its own to postpone"
+    when not armed(expires) else "the owner is reacquiring the ticket"
+    become Follower
+    cancel delay
+    if self in config.sites { arm retryTimeout }
+  }
+
+  on VoteFor(leader: choice, term: theirs, offer: rival) from peer in Candidate {
+    when choice is Some(_) and theirs == term else "the vote is not for this election"
+    votes := { peer: choice ?? peer } + votes
+    let open = reason != Admin and not granted and not revoking and not isStopping()
+    // The higher bidder may fail to reach a majority, so this site defers at most `retries` + 1 times.
+    if open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries {
+      deferred := deferred + 1
+      votedFor := None
+      committed := term
+      become Follower
+      arm retryTimeout for 3 * config.timeout
+    } else if awaited() subset keys(votes) and 2 * mine() > size(members()) {
+      win()
+    }
+  }
+
+  /// The members whose votes a candidate awaits until the election timeout, even if it has a majority.
+  fn awaited(): set<Node> =
+    if not electsEarly() then members() else if granted then {} else config.sites - { former ?? self }
+
+  on VoteFor(leader: choice, term: theirs) from peer in Follower {
+    when choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm
+      else "the election is over"
+    loseOwner(StepDown)
+  }
+
+  ignore VoteFor in Init, Leader because "the election is over"
+
+  /// The number of votes for this site.
+  fn mine(): int = size({ n for n, choice in votes where choice == self })
+
+  on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
+    match owner {
+      _ where ignoresStaleRejections() and result == TermOutdated and theirs < term => ignore "the rejection answers an earlier request"
+      None where ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned => ignore "the ticket was granted again after that revoke"
+      Some(one) where one == self => {
+        when catchesUpOnTerm() and result == TermOutdated and theirs >= term
+          else "the peer names this site as the owner"
+        skipTo(theirs)
+        campaign(reason)
+      }
+      Some(one) where ignoresStaleRejections() and reason == StepDown and former == Some(one) => ignore "the peer has not yet received the release"
+      Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "the peer has missed the revoke"
+      // The minimum wait prevents a burst of elections during the last moments of a lease.
+      Some(one) => follow(one, theirs, max(validFor, if rechecksSoon() then config.recheck else config.timeout), peer)
+      None => if result == YouOutdated {
+        become Init
+        resetForOwner(None)
+        revoked := true
+        inquireLater()
+        lastOwned := max(lastOwned, theirs)
+        skipTo(theirs)
+        if granted { writeGrant(false) }
+        handOver()
+      } else {
+        skipTo(theirs)
+        become Follower
+        votedFor := None
+        cancel retryTimeout
+        arm delay
+      }
+    }
+  }
+
+  /// The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
+  /// the only lease, so it can continue in a later term without an election.
+  on Rejected(result, term: theirs) in Leader {
+    when catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term
+      else "the rejection answers an earlier request"
+    when left(expires) > 0s else "the lease is over"
+    skipTo(theirs + 1)
+    lastOwned := term
+    sendHeartbeat()
+  }
+
+  ignore Rejected in Init, Follower because "this member has no request outstanding"
+
+  routine win() {
+    // If all sites have answered, none of them owns the ticket.
+    let safe = not armed(commit) or config.sites subset keys(votes)
+    let waits = left(commit)
+    let vouched = forced
+    emit Elected(term, voters: { n for n, choice in votes where choice == self })
+    if votesOncePerTerm() { recordVote(self) }
+    become Leader
+    resetForOwner(Some(self))
+    forced := vouched
+    revoked := false
+    committed := term
+    lastOwned := term
+    if not safe { arm commit for waits }
+    arm expires for if timesLeaseFromHeartbeat() then config.expire - 2 * config.expire div config.drift
+    else config.expire
+    sendHeartbeat()
+  }
+
+  on GrantTicket(immediate) {
+    if not isSite() {
+      emit Answered(result: NoSite)
+    } else if isSilent() {
+      emit Declined(obstacle: NoQuorum)
+    } else if leader is Some(_) or revoking {
+      emit Answered(result: Overgrant)
+    } else {
+      emit Answered(result: More)
+      forced := immediate and discountsBlankMembers()
+      if immediate {
+        cancel commit
+        cancel stopping
+      } else {
+        arm commit
+      }
+      if phase != Candidate { elect(Admin) }
+    }
+  }
+}

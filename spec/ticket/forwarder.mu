@@ -4,10 +4,10 @@
 /// resources stop, and then `Completed`. If no answer comes, the operator is redirected to the owner. `RegistryRevokes` and
 /// `RegistryReleases` check that a forwarded command completes (`relinquished`).
 
-use ticket/ticket: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, RevokeCompleted
+use ticket/messages: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, RevokeCompleted
 
 /// A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
-type Errand = { owners: set<Node>, term: int, silences: int }
+type PendingCommand as "Errand" = { owners: set<Node>, term: int, timeouts as "silences": int }
 
 machine Forwarder {
   config {
@@ -18,23 +18,23 @@ machine Forwarder {
     follow: duration = 500ms
   }
   state {
-    errands: map<Command, Errand> = {}
+    outstanding as "errands": map<Command, PendingCommand> = {}
   }
   timer poll(command: Command) = config.timeout
 
   on Delegate(command, owners, term) {
-    ask(command, Errand(owners: owners, term: term, silences: 0))
+    sendForward(command, PendingCommand(owners: owners, term: term, timeouts: 0))
   }
-  routine ask(command: Command, pending: Errand) {
-    errands[command] := pending
+  routine sendForward(command: Command, pending: PendingCommand) {
+    outstanding[command] := pending
     send Forward(command, term: pending.term) to pending.owners
     arm poll(command)
   }
 
   on poll(command) {
-    let pending = errands[command]
-    if pending.silences <= config.retries - 1 {
-      ask(command, pending with { silences: pending.silences + 1 })
+    let pending = outstanding[command]
+    if pending.timeouts <= config.retries - 1 {
+      sendForward(command, pending with { timeouts: pending.timeouts + 1 })
     } else {
       finish(command)
       emit Answered(result: Redirect(min(pending.owners)))
@@ -42,14 +42,14 @@ machine Forwarder {
   }
 
   on Forwarded(command, progress) from peer {
-    when command in keys(errands) and peer in errands[command].owners else "no such command is outstanding"
+    when command in keys(outstanding) and peer in outstanding[command].owners else "no such command is outstanding"
     match progress {
       Accepted => {
-        errands[command].silences := -1
+        outstanding[command].timeouts := -1
         arm poll(command) for min(config.timeout, config.follow)
       }
-      NotOwner where errands[command].owners != { peer } => errands[command].owners :=
-        errands[command].owners - { peer }
+      NotOwner where outstanding[command].owners != { peer } => outstanding[command].owners :=
+        outstanding[command].owners - { peer }
       NotOwner => {
         finish(command)
         emit Answered(result: Redirect(peer))
@@ -66,7 +66,7 @@ machine Forwarder {
   }
 
   routine finish(command: Command) {
-    errands := errands - { command }
+    outstanding := outstanding - { command }
     cancel poll(command)
   }
 }

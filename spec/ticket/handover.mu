@@ -1,2 +1,172 @@
 /// The voluntary end of ownership: revoke, release and shutdown. The owner renews its lease until its site reports that the resources
 /// have stopped. After a release or a shutdown the other sites elect a new owner; after a revoke they do not.
+
+use ticket/messages: Result, Command, Progress, VoteFor, Revoke, Forward, Forwarded, RevokeTicket, ReleaseTicket,
+  Answered, Declined, RevokeCompleted, HandedOver, ShutDown, MayExit, DrainTicket, SiteUnavailable, Delegate
+
+part of Ticket {
+  routine release() {
+    when not releasing else "a release is in progress"
+    releasing := true
+    drain()
+  }
+
+  on announce {
+    when retry < config.retries else "the lease will expire at the members that missed the release"
+    retry := retry + 1
+    announceRelease()
+  }
+
+  routine announceRelease() {
+    when released is Some(last) else "the ticket has an owner again"
+    send VoteFor(leader: None, term: last) to others()
+    if not leaving { arm announce }
+  }
+
+  on SiteUnavailable {
+    when handsOverOnShutdown() and mayRelease() else "the ticket cannot be released to another site"
+    release()
+  }
+
+  on Revoke(term: theirs, drained) from peer in Init, Follower {
+    when not isSilent() else "another partition may act for this site"
+    // A member that knows of no owner, and of no later grant, accepts a revoke from any site.
+    let unowned = ordersByLastOwned() and leader == None and theirs >= lastOwned
+    when revoked or leader == Some(peer) or unowned else "the sender is not the owner"
+    when revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)
+      else "the ticket was granted again after that revoke"
+    if not revoked {
+      markRevoked(theirs)
+      if waitsAfterRevoke() and not drained { arm stopping }
+      if revoking { handOver() }
+    }
+    if ordersByLastOwned() {
+      skipTo(theirs)
+      lastOwned := max(lastOwned, theirs)
+    }
+    acknowledge(OfRevoke, 0, peer)
+  }
+
+  ignore Revoke in Candidate, Leader because "this member is a candidate or the owner"
+
+  routine markRevoked(last: int) {
+    committed := last
+    lastOwned := last
+    become Init
+    resetForOwner(None)
+    revoked := true
+    inquireLater()
+    writeGrant(false)
+  }
+
+  on RevokeTicket {
+    match leader {
+      _ where isSilent() => emit Declined(obstacle: NoQuorum)
+      None where not vacant and not revoking and not granted => emit Answered(result: Idle)
+      None where not isSite() => emit Delegate(command: ToRevoke, owners: config.sites, term: term)
+      Some(owner) where owner != self => forwardToOwner(ToRevoke, owner)
+      _ => {
+        revoke()
+        if revoking { emit Answered(result: Revoking) }
+      }
+    }
+  }
+
+  routine revoke() {
+    when not revoking else "a revoke is in progress"
+    revoking := true
+    drain()
+  }
+
+  on ReleaseTicket {
+    match leader {
+      None => emit Answered(result: Idle)
+      Some(owner) where owner != self => forwardToOwner(ToRelease, owner)
+      _ => if mayRelease() { release() } else { emit Declined(obstacle: NoTaker) }
+    }
+  }
+
+  fn mayRelease(): bool = phase == Leader and (releasing or takers != {} or not config.assisted)
+
+  routine forwardToOwner(command: Command, owner: Node) {
+    if config.assisted {
+      emit Delegate(command, owners: { owner }, term: term)
+    } else {
+      emit Answered(result: Redirect(owner))
+    }
+  }
+
+  /// The sender repeats the command until it has completed.
+  on Forward(command, term: theirs) from peer {
+    when isSite() and not isSilent() else "this member cannot own the ticket"
+    let ours = theirs >= committed and (leader == Some(self) or command == ToRevoke and leader == None and vacant)
+    if ours and command == ToRevoke { revoke() } else if ours and mayRelease() { release() }
+    let progress = match command {
+      ToRevoke => if revoking then Accepted else if revoked then Completed else NotOwner
+      ToRelease =>
+        if releasing then Accepted else if leader != Some(self) then Completed else if ours then Unwanted else NotOwner
+    }
+    send Forwarded(command, progress: progress) to peer
+  }
+
+  /// boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
+  on ShutDown {
+    leaving := true
+    if handsOverOnShutdown() and not config.floating and leader == Some(self) {
+      drain()
+    } else {
+      exit()
+    }
+  }
+
+  /// Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
+  routine drain() {
+    when not (renewsInheritedGrant() and armed(inherited)) else "the grant in the cluster has to be renewed first"
+    if granted and config.reports {
+      emit DrainTicket(term, validFor: left(expires))
+    } else if granted {
+      writeGrant(false)
+    }
+    handOver()
+  }
+
+  /// Completes the revoke, release or shutdown that waited for the resources to stop.
+  routine handOver() {
+    when not active else "resources may still be active"
+    cancel hold
+    cancel grace
+    if revoking and leader == Some(self) {
+      markRevoked(term)
+    } else if (leaving or releasing) and leader == Some(self) {
+      loseOwner(StepDown)
+      cancel delay
+      released := Some(term)
+      announceRelease()
+      if not leaving { arm abstain }
+      // A late copy of the release must not end a lease that this site obtains afterwards.
+      term := term + 1
+      emit HandedOver
+    }
+    if revoking and revoked and asked == None {
+      beginRequest(OfRevoke)
+      sendRequest(OfRevoke, others())
+    }
+    // In a registry, the revoke succeeds only when a majority has acknowledged it.
+    if revoked and not revokesByMajority() { endRevoke(Success) }
+    exit()
+  }
+
+  routine endRevoke(result: Result) {
+    if revoking { emit Answered(result) }
+    if revoking and result == Success { emit RevokeCompleted }
+    revoking := false
+  }
+
+  /// Allows the process to exit. It may still wait for another ticket: meanwhile this member votes, but stands in no election.
+  routine exit() {
+    when leaving else "no shutdown waits"
+    leaving := false
+    retired := true
+    emit MayExit
+  }
+}

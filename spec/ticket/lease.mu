@@ -1,2 +1,198 @@
 /// The lease of the owner. A renewal has two steps: a majority acknowledges a `Heartbeat`, which extends the owner's lease, and an
 /// `Update` then announces that lease. When the lease expires, the sites start an election.
+
+use ticket/messages: Reason, Request, Heartbeat, Update, Ack, Answered, Renewing
+
+part of Ticket {
+  /// Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
+  /// owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
+  /// prolong a dead owner's lease for ever.
+  routine follow(owner: Node, theirs: int, validFor: duration, source: Node) {
+    let margin = if source == owner then config.acquireAfter else 0s
+    let promised = if promiseCoversStop() then max(left(expires), validFor + margin) else validFor
+    let latest = if leader == Some(owner) then max(promisedTerm, theirs) else theirs
+    become Follower
+    resetForOwner(Some(owner))
+    if guardsPromisedTerm() { promisedTerm := latest }
+    if source == owner { cancel damping }
+    revoked := false
+    term := theirs
+    lastOwned := max(lastOwned, theirs)
+    arm expires for promised
+    if granted { writeGrant(false) }
+    committed := min(committed, theirs)
+    endRevoke(Redirect(owner))
+    exit()
+  }
+
+  on expires in Follower {
+    if promiseCoversStop() or config.acquireAfter == 0s { loseOwner(TicketLost) } else { arm lost }
+  }
+
+  on lost in Follower { loseOwner(TicketLost) }
+
+  on expires in Leader {
+    if withholdsVoteWhileActive() and active { arm hold for max(left(hold), config.acquireAfter) }
+    loseOwner(Reacquire)
+  }
+
+  ignore expires in Init, Candidate because "no lease is running"
+
+  ignore lost in Init, Candidate because "no lease is running"
+
+  ignore lost in Leader because "this site is the owner"
+
+  /// The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
+  routine loseOwner(why: Reason) {
+    let last = leader
+    committed := term
+    become Follower
+    resetForOwner(None)
+    vacant := tracksVacancy()
+    when isSite() else "an arbitrator only votes"
+    writeGrant(false)
+    reason := why
+    if electsEarly() and last != Some(self) { former := last }
+    // The delay separates rival candidates. With two sites, the remaining site has no rival.
+    if former is Some(_) and size(config.sites) == 2 { elect(why) } else { arm delay }
+  }
+
+  routine sendHeartbeat() {
+    if timesLeaseFromHeartbeat() {
+      takers := { n: last for n, last in takers where last == round }
+      round := (round + 1) mod config.rounds
+      arm pendingLease
+    }
+    beginRequest(OfHeartbeat)
+    sendRequest(OfHeartbeat, others())
+  }
+
+  on renew in Leader {
+    if config.assisted { emit Renewing }
+    sendHeartbeat()
+  }
+
+  ignore renew in Init, Follower, Candidate because "this member is not the owner"
+
+  on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival) from peer in Init, Leader {
+    // An acknowledgement that arrives after the majority still carries the offer of its site.
+    if phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round {
+      recordOffer(rival, peer)
+    }
+    when asked == Some(request)
+      and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)
+      else "no such acknowledgement is awaited"
+    when request != OfHeartbeat or owner == Some(self) and theirRound == round
+      else "the acknowledgement is for another heartbeat"
+    when request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s
+      else "the lease is over"
+    acked := acked + { peer }
+    if blank and discountsBlankMembers() and not confirmed { blanks := blanks + { peer } }
+    unanswered := unanswered - { peer }
+    if config.sites subset acked { cancel commit }
+    if request == OfHeartbeat and isMajority(acked) {
+      unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked
+      if isSoleOwner() { confirm() } else if armed(commit) { emit Answered(result: Pending) }
+    } else if request == OfUpdate and not granted {
+      commitTicket()
+    } else if request == OfRevoke and isMajority(acked) {
+      endRevoke(Success)
+    }
+    if acked == members() {
+      asked := None
+      cancel retryTimeout
+    }
+  }
+
+  ignore Ack in Follower, Candidate because "this member is not the owner"
+
+  /// Whether no other site can hold a lease. A blank member may have promised one to a site that does not answer, so it does not count
+  /// towards the majority of a new owner.
+  fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or config.sites subset acked
+
+  /// Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
+  routine markComplete() {
+    complete := discountsBlankMembers()
+    cancel restartWait
+  }
+
+  /// A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
+  routine confirm() {
+    arm expires for if timesLeaseFromHeartbeat() then left(pendingLease) else config.expire
+    cancel pendingLease
+    confirmed := true
+    forced := false
+    markComplete()
+    arm renew
+    beginRequest(OfUpdate)
+    sendRequest(OfUpdate, others())
+    cancel inherited
+    if not willing { releasing := true }
+    if revoking or leaving or releasing {
+      drain()
+    } else if armed(commit) or armed(stopping) {
+      emit Answered(result: Pending)
+    } else {
+      commitTicket()
+    }
+  }
+
+  /// Grants the ticket in the CIB, unless the grant has to wait.
+  routine commitTicket() {
+    when confirmed and not armed(commit) and not armed(stopping)
+      else "another site may own the ticket, or may still be stopping"
+    when not revoking and not leaving and not releasing and not retired else "the ticket is being handed over"
+    when not timesLeaseFromHeartbeat() or left(expires) > 0s else "the lease is over"
+    if not granted { emit Answered(result: Success) }
+    unanswered := {}
+    writeGrant(true)
+  }
+
+  on commit in Leader { commitTicket() }
+
+  ignore commit in Init, Follower, Candidate because "this member is not the owner"
+
+  on stopping in Leader { commitTicket() }
+
+  ignore stopping in Init, Follower, Candidate because "this member is not the owner"
+
+  ignore pendingLease in Init, Follower, Candidate, Leader because "the lease ends by itself"
+
+  on Heartbeat(term: theirs, validFor, round: theirRound) from peer {
+    when not isSilent() else "another partition may act for this site"
+    let other = leader is Some(_) and leader != Some(peer)
+    if isOver(theirs) {
+      if catchesUpOnTerm() { reject(TermOutdated, peer) }
+    } else if phase == Leader or honoursRunningLease() and other and armed(expires) {
+      reject(TermStillValid, peer)
+    } else if other and theirs < term {
+      reject(TermOutdated, peer)
+    } else {
+      follow(peer, theirs, validFor, peer)
+      acknowledge(OfHeartbeat, theirRound, peer)
+    }
+  }
+
+  on Update(term: theirs, validFor) from peer {
+    when not isSilent() else "another partition may act for this site"
+    when not isOver(theirs) else "the term of the update is over"
+    if leader is Some(_) and leader != Some(peer) {
+      reject(TermStillValid, peer)
+    } else {
+      follow(
+        peer,
+        theirs,
+        if isBlank() then max(config.expire, left(restartWait) - config.acquireAfter) else validFor,
+        peer
+      )
+      markComplete()
+      writeGrant(false)
+      acknowledge(OfUpdate, 0, peer)
+    }
+  }
+
+  routine acknowledge(request: Request, number: int, peer: Node) {
+    when not armed(hold) else "resources may still be active here"
+    send Ack(request, leader: leader, term: term, round: number, blank: isBlank(), offer: offer) to peer
+  }
+}

@@ -8,9 +8,9 @@
 /// Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
 /// machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
 
-use ticket/ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
+use ticket/messages: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
   GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
-  SiteReported, GrantFound, Resume, Standing, Consult, Consulted, Renewing
+  SiteReported, GrantFound, Resume, CandidacyChanged, CheckEligibility, EligibilityChecked, Renewing
 
 /// This member knows of more than one site that claims the ticket.
 signal SeveralOwners(owners: set<Node>)
@@ -45,7 +45,7 @@ machine ManualTicket {
     consulting: bool = false
     principal: bool = true
   }
-  timer again = config.timeout
+  timer retryTimeout as "again" = config.timeout
   /// The owner sends heartbeats at least as often as boothd does.
   timer renew = min(config.renewalFreq, 60s)
   /// A revoke is repeated only `retries` times, so a member asks an owner whose heartbeats have stopped.
@@ -77,18 +77,18 @@ machine ManualTicket {
   on ShutDown { emit MayExit }
 
   routine acquire() {
-    note(self)
+    recordOwner(self)
     serve()
   }
   routine serve() {
-    if revoking { drain() } else { write() }
-    beat()
+    if revoking { drain() } else { writeGrant() }
+    sendHeartbeat()
   }
-  routine write() {
+  routine writeGrant() {
     when self in config.sites else "an arbitrator has no CIB"
     emit WriteTicket(granted: granted() and principal, owner: leader(), term: term, validFor: 0s, awaited: false)
   }
-  routine note(owner: Node) {
+  routine recordOwner(owner: Node) {
     owners := owners + { owner }
     if owner != self and (size(owners) == 1 or not armed(silence)) { arm silence }
     if size(owners) > 1 { emit SeveralOwners(owners) }
@@ -96,40 +96,40 @@ machine ManualTicket {
 
   // ---------------------------------------------------------------- the owner
 
-  routine beat() {
+  routine sendHeartbeat() {
     arm renew
-    ask(OfHeartbeat)
+    beginRequest(OfHeartbeat)
   }
   on renew {
     emit Renewing
-    beat()
+    sendHeartbeat()
   }
-  routine ask(request: Request) {
+  routine beginRequest(request: Request) {
     asked := Some(request)
     acked := {}
     retry := 0
-    repeat()
+    sendRequest()
   }
-  on again {
+  on retryTimeout {
     retry := retry + 1
-    if retry <= config.retries { repeat() }
+    if retry <= config.retries { sendRequest() }
   }
-  routine repeat() {
+  routine sendRequest() {
     if asked == Some(OfRevoke) {
       send Revoke(term, drained: true) to others() - acked
     } else {
       send Heartbeat(term, validFor: 0s, round: 0) to others() - acked
     }
-    arm again
+    arm retryTimeout
   }
   on Ack(request) from peer {
     when asked == Some(request) else "no such acknowledgement is awaited"
     acked := acked + { peer }
-    if acked == others() { cancel again }
+    if acked == others() { cancel retryTimeout }
   }
   on Rejected(leader: owner) from peer {
     when granted() and owner == Some(peer) else "the rejection names no second owner"
-    note(peer)
+    recordOwner(peer)
     acked := acked + { peer }
   }
 
@@ -147,9 +147,9 @@ machine ManualTicket {
   }
   routine follow(owner: Node, theirs: int) {
     let known = owner in owners
-    note(owner)
+    recordOwner(owner)
     term := max(term, theirs)
-    if not known and not granted() { write() }
+    if not known and not granted() { writeGrant() }
     // This member may have missed the revoke at one of the owners.
     if size(owners) > 1 { send AskStatus to owners - { owner, self } }
   }
@@ -169,7 +169,7 @@ machine ManualTicket {
     let known = peer in owners
     owners := owners - { peer }
     send Ack(request: OfRevoke, leader: leader(), term: theirs, round: 0, blank: false) to peer
-    if granted() { beat() } else if known { write() }
+    if granted() { sendHeartbeat() } else if known { writeGrant() }
   }
 
   // ---------------------------------------------------------------- operators
@@ -185,10 +185,10 @@ machine ManualTicket {
       emit Declined(obstacle: NoQuorum)
     } else {
       consulting := true
-      emit Consult(byOperator: true)
+      emit CheckEligibility(byOperator: true)
     }
   }
-  on Consulted(obstacle) {
+  on EligibilityChecked(obstacle) {
     when consulting else "no grant waits"
     consulting := false
     match obstacle {
@@ -201,11 +201,11 @@ machine ManualTicket {
   }
 
   /// Like boothd, an owner whose handler fails gives the ticket up.
-  on Standing(willing, principal: actsForSite) {
+  on CandidacyChanged(willing, principal: actsForSite) {
     let changed = actsForSite != principal
     principal := actsForSite
     when granted() else "this site does not have the ticket"
-    if not willing { revoke() } else if changed and not revoking { write() }
+    if not willing { revoke() } else if changed and not revoking { writeGrant() }
   }
 
   on RevokeTicket {
@@ -230,18 +230,18 @@ machine ManualTicket {
     drain()
   }
   routine drain() {
-    if config.reports { emit DrainTicket(term, validFor: 0s) } else { stopped() }
+    if config.reports { emit DrainTicket(term, validFor: 0s) } else { completeRevoke() }
   }
   on SiteReported(status) {
     when revoking and (status == AllStopped or status == Unobserved) else "no revoke waits, or no stop is known"
-    stopped()
+    completeRevoke()
   }
-  routine stopped() {
+  routine completeRevoke() {
     revoking := false
     owners := owners - { self }
     cancel renew
-    write()
-    ask(OfRevoke)
+    writeGrant()
+    beginRequest(OfRevoke)
     emit RevokeCompleted
   }
 }

@@ -1,1 +1,96 @@
 /// The messages that ticket members exchange, and the signals between the machines of one member and its host.
+
+use ticket/bids: Offer
+
+/// The reason for an election.
+type Reason = Admin | TicketLost | Reacquire | StepDown
+/// The kind of message that an `Ack` acknowledges.
+type Request = OfHeartbeat | OfUpdate | OfRevoke
+type Refusal = TermOutdated | TermStillValid | YouOutdated
+/// The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
+type Protocol as "Keeping" = Booth | Registry
+/// The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
+/// may still own the ticket or be stopping its resources. `Overgrant`: the ticket is already granted. `Idle`: it is not granted.
+/// `Redirect`: the operator must ask the owner. `NoSite`: this member is an arbitrator. `Revoking`: the revoke is stored, and completes
+/// when the resources have stopped.
+type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node) | NoSite | Revoking
+/// A site's report on the resources of the ticket. `AllStopped`: the ticket is revoked in the CIB, and no dependent resource is active.
+/// `Unobserved`: it is revoked, and the resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut
+/// down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
+/// and left unmanaged resources active.
+type SiteStatus = AllStopped | Unobserved | NodeShutDown | LeftRunning
+/// Why an operator's request is refused. `NoTaker`: no other site answers and bids.
+type Obstacle = NoBid | NoQuorum | HandlerFailed | PrerequisiteFailed(name: text) | NoTaker
+/// An operator's command that only the owner can execute.
+type Command = ToRevoke | ToRelease
+/// The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
+type Progress = Accepted | Completed | NotOwner | Unwanted
+
+/// Asks a member for its view of the ticket.
+message AskStatus
+/// The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
+/// lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that `inquires` sends it for such a
+/// ticket.
+message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false, lastOwned: int? = None)
+/// `lastOwned` is the sender's variable of that name. Only members of a registry send it.
+message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
+/// A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
+message VoteFor(leader: Node?, term: int, offer: Offer? = None)
+/// The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
+message Heartbeat(term: int, validFor: duration, round: int)
+/// The owner announces the lease that a majority has acknowledged.
+message Update(term: int, validFor: duration)
+/// `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
+message Revoke(term: int, drained: bool)
+/// `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
+message Ack(request: Request, leader: Node?, term: int, round: int, blank: bool, offer: Offer? = None)
+message Rejected(result: Refusal, leader: Node?, term: int, validFor: duration)
+/// An operator's command for the owner of this term. boothd does not know it.
+message Forward(command: Command, term: int)
+message Forwarded(command: Command, progress: Progress)
+
+/// An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it.
+signal GrantTicket(immediate: bool)
+signal RevokeTicket
+/// Stop the resources, and let another site take over.
+signal ReleaseTicket
+signal Answered(result: Result)
+signal Declined(obstacle: Obstacle)
+/// A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
+signal RevokeCompleted
+signal HandedOver
+/// The member is asked to exit, and does so after `MayExit`.
+signal ShutDown
+signal MayExit
+/// Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation.
+signal WriteTicket(granted: bool, owner: Node?, term: int, validFor: duration, awaited: bool = false)
+/// To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
+signal DrainTicket(term: int, validFor: duration)
+/// The answer to the latest revocation or `DrainTicket`.
+signal SiteReported(status: SiteStatus)
+/// Every node of the site has been shut down for the length of a lease, and no resource is active there.
+signal SiteUnavailable
+/// At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
+signal GrantFound(term: int, validFor: duration)
+/// Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
+/// the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
+signal Resume(term: int, revoked: bool, revoking: bool, validFor: duration, inUse: bool = false)
+signal Elected(term: int, voters: set<Node>)
+
+/// From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
+/// not `principal`, another partition may act for this site. `obstacle` is shown to operators.
+signal CandidacyChanged as "Standing"(
+  offer: Offer?,
+  value: int,
+  willing: bool,
+  principal: bool,
+  obstacle: Obstacle? = None
+)
+/// Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant.
+signal CheckEligibility as "Consult"(byOperator: bool)
+/// The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
+signal EligibilityChecked as "Consulted"(obstacle: Obstacle?, available: bool = true)
+/// The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`.
+signal Renewing
+/// Asks `Forwarder` to deliver a command to the owner, which is one of `owners`.
+signal Delegate(command: Command, owners: set<Node>, term: int)

@@ -3,7 +3,7 @@
 
 part of Ticket {
   /// Whether this member runs the registry's protocol.
-  fn strict(): bool = config.keeps == Registry
+  fn strict(): bool = config.protocol == Registry
 
   // ---------------------------------------------------------------- leases
 

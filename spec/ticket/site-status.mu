@@ -2,7 +2,7 @@
 /// a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
 /// and `Resume`). It sends no messages. `RegistryMoves` and the models derived from `OutageRules` include it.
 
-use ticket/ticket: GrantFound, Resume, WriteTicket
+use ticket/messages: GrantFound, Resume, WriteTicket
 use ticket/bids: Bid
 use ticket/candidacy: Partition, PartitionIs, Restore, canRun
 use ticket/cib-writer: Shutdown, absenceBy

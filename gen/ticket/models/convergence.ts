@@ -16,7 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Renewing, RenewingShape, type Update, UpdateShape } from '../../ticket/ticket.ts'
+import { type Renewing, RenewingShape, type Update, UpdateShape } from '../../ticket/messages.ts'
 
 /**
  * Members that miss a grant or a revoke, checked against `ticket/properties/convergence`. Nodes 1 and 2 are sites, and 3 is the
@@ -59,7 +59,7 @@ function react(name: string): Reaction<BoothdUpdatesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/convergence.mu:123 */
+/** spec/ticket/models/convergence.mu:124 */
 function onRenewing(x: BoothdUpdatesWork): void {
   const { self } = x
   x.send(Update$({ kind: 'Update', term: 0, validFor: 0 }), without(setOf<NodeId>([1, 2, 3]), setOf<NodeId>([self])))
@@ -80,7 +80,7 @@ const rules: Rules<BoothdUpdatesConfig, BoothdUpdatesState> = {
   draft: (before, write) => produce<BoothdUpdatesState, Open<BoothdUpdatesState>>(before, write),
 }
 
-/** An owner that is a boothd also sends an update at each renewal. (spec/ticket/models/convergence.mu:122) */
+/** An owner that is a boothd also sends an update at each renewal. (spec/ticket/models/convergence.mu:123) */
 export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   hears: Renewing,
   emits: never,
@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '269e1bc54ed355d55d497af7807478de55dceff4f21316c69691c6fecd53c68d',
+  hash: '1399e211532548cd54fafe0a4614c9206b0d50361a607d8e2a022c79923e800a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,7 +18,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Partition, type PartitionIs, PartitionIsShape } from '../../ticket/candidacy.ts'
-import { type Ack, AckShape } from '../../ticket/ticket.ts'
+import { type Ack, AckShape } from '../../ticket/messages.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /**
@@ -28,13 +28,13 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 
 const file = 'spec/ticket/models/registry-assumptions.mu'
 
-/** spec/ticket/models/registry-assumptions.mu:16 */
+/** spec/ticket/models/registry-assumptions.mu:17 */
 export type Replay = Rec & { readonly kind: 'Replay' }
 
-/** spec/ticket/models/registry-assumptions.mu:91 */
+/** spec/ticket/models/registry-assumptions.mu:92 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: number }
 
-/** spec/ticket/models/registry-assumptions.mu:92 */
+/** spec/ticket/models/registry-assumptions.mu:93 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: number; readonly from: NodeId }
 
 export const ReplayShape: RecordShape = { kind: 'record', name: 'Replay', tag: true, fields: [] }
@@ -90,7 +90,7 @@ function reactOfForger(name: string): Reaction<ForgerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry-assumptions.mu:20 */
+/** spec/ticket/models/registry-assumptions.mu:21 */
 function onReplay(x: ForgerWork): void {
   for (const round2 of List.of<number>(0, 1).items) {
     x.send(
@@ -117,13 +117,13 @@ const rulesOfForger: Rules<ForgerConfig, ForgerState> = {
 
 /**
  * An attacker who can replay datagrams, or has booth's shared key, acknowledges in another member's name.
- * (spec/ticket/models/registry-assumptions.mu:19)
+ * (spec/ticket/models/registry-assumptions.mu:20)
  */
 export const Forger: Machine<ForgerConfig, ForgerState, { hears: Replay, emits: never, messages: Ack }> = {
   kind: 'machine',
   name: 'Forger',
   module: 'ticket/models/registry-assumptions',
-  hash: 'd9e1eeeb1f6afe0592544e33e60208837a6ba94af86dcefc58bbb7f263d4cc03',
+  hash: 'a744bb2e8a1696677921b460885f009cf20cd633f9db4ca46c6f0c844e5a5226',
   config: settingsOfForger.fields,
   phases: [],
   state: rulesOfForger.state,
@@ -179,7 +179,7 @@ function reactOfSiteNode(name: string): Reaction<SiteNodeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry-assumptions.mu:103 */
+/** spec/ticket/models/registry-assumptions.mu:104 */
 function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
   const { config, state } = x
   state.members = x.wrote(0, now)
@@ -200,7 +200,7 @@ function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
   }
 }
 
-/** spec/ticket/models/registry-assumptions.mu:110 */
+/** spec/ticket/models/registry-assumptions.mu:111 */
 function onDeliver(x: SiteNodeWork): void {
   x.ignore('nothing is sent')
 }
@@ -217,8 +217,8 @@ const settingsOfSiteNode: Settings<SiteNodeConfig> = {
 }
 
 const sitesOfSiteNode: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 104, column: 5, text: 'members := now', field: 'members' },
-  /* 1 */ { kind: 'if', file, line: 108, column: 8, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'members := now', field: 'members' },
+  /* 1 */ { kind: 'if', file, line: 109, column: 8, text: 'false' },
 ]
 
 const rulesOfSiteNode: Rules<SiteNodeConfig, SiteNodeState> = {
@@ -232,7 +232,7 @@ const rulesOfSiteNode: Rules<SiteNodeConfig, SiteNodeState> = {
 
 /**
  * Every partition is quorate, as with `two_node`, and starts a member.
- * (spec/ticket/models/registry-assumptions.mu:95)
+ * (spec/ticket/models/registry-assumptions.mu:96)
  */
 export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   hears: Regular | Deliver,
@@ -242,7 +242,7 @@ export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   kind: 'machine',
   name: 'SiteNode',
   module: 'ticket/models/registry-assumptions',
-  hash: 'c4d96c129c99da60d57c5200671860a5422edb0f25602bc6bfbb8b28e19ef022',
+  hash: 'd47dd3df6007f1d39090a39471f925970f48b4d92c2c87eebcbf2513e6c2b054',
   config: settingsOfSiteNode.fields,
   phases: [],
   state: rulesOfSiteNode.state,

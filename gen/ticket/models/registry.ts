@@ -18,22 +18,8 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Bid, BidShape } from '../../ticket/bids.ts'
-import {
-  type HandlerEnded,
-  HandlerEndedShape,
-  type Partition,
-  type RunHandler,
-  RunHandlerShape,
-} from '../../ticket/candidacy.ts'
-import { type CibSurvey, CibSurveyShape, type CibSurveyed, CibSurveyedShape } from '../../ticket/models/sites.ts'
-import {
-  type ClusterGrant,
-  type ClusterSurvey,
-  type StoredSettings,
-  type TakeOver,
-  TakeOverShape,
-} from '../../ticket/site-status.ts'
+import type { Bid } from '../../ticket/bids.ts'
+import { type HandlerEnded, HandlerEndedShape, type RunHandler, RunHandlerShape } from '../../ticket/candidacy.ts'
 import {
   type Elected,
   ElectedShape,
@@ -45,7 +31,7 @@ import {
   StandingShape,
   type WriteTicket,
   WriteTicketShape,
-} from '../../ticket/ticket.ts'
+} from '../../ticket/messages.ts'
 
 /**
  * The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
@@ -69,22 +55,7 @@ export const BreakShape: RecordShape = {
 }
 
 const Bid$ = maker<Bid>('value', 'failback')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
-const CibSurvey$ = maker<CibSurvey>('kind')
-const ClusterGrant$ = maker<ClusterGrant>('remaining')
-const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
-const StoredSettings$ = maker<StoredSettings>(
-  'bid',
-  'attributes',
-  'revoked',
-  'revoking',
-  'inUse',
-  'lastOwned',
-  'granted',
-)
-const TakeOver$ = maker<TakeOver>('kind', 'survey', 'settings')
-const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
 const waited$ = maker<Named>('kind')
 
 export const high: Bid = Bid$({ value: 2, failback: false })
@@ -94,51 +65,6 @@ export const low: Bid = Bid$({ value: 1, failback: false })
 export const withdrawn: Bid | null = Bid$({ value: 0, failback: false })
 
 export const reclaiming: Bid | null = Bid$({ value: 3, failback: true })
-
-export const lesser: Partition | null = Partition$({
-  members: setOf<NodeId>([2]),
-  configured: setOf<NodeId>([1, 2]),
-  quorate: true,
-  fencing: false,
-  needsQuorum: true,
-  maintenance: false,
-})
-
-export const whole: Partition | null = Partition$({
-  members: setOf<NodeId>([1]),
-  configured: setOf<NodeId>([1]),
-  quorate: true,
-  fencing: true,
-  needsQuorum: true,
-  maintenance: false,
-})
-
-export const alone: Partition | null = Partition$({
-  members: setOf<NodeId>([1]),
-  configured: setOf<NodeId>([1]),
-  quorate: true,
-  fencing: false,
-  needsQuorum: true,
-  maintenance: false,
-})
-
-export const leftBehind: Partition | null = Partition$({
-  members: setOf<NodeId>([2]),
-  configured: setOf<NodeId>([1, 2]),
-  quorate: false,
-  fencing: false,
-  needsQuorum: true,
-  maintenance: true,
-})
-
-export const lowerHalf: Partition | null = Partition$({
-  members: setOf<NodeId>([1]),
-  configured: setOf<NodeId>([1, 2]),
-  quorate: true,
-  fencing: false,
-  needsQuorum: true,
-  maintenance: false,
-})
 
 export interface OwnershipConfig {}
 
@@ -282,7 +208,7 @@ export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'ticket/models/registry',
-  hash: '485bf9e405c15c814fcb1a8d39789ebd0cf5dc6a8f3c65b9756f04b386563e3b',
+  hash: '9e659c8e0ab74da4c1ca0415b8e7b1bfa374214dd873672b0c81147906a2018d',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -391,7 +317,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'ticket/models/registry',
-  hash: '2919f4b12702eb85ee2fb21f30c732d0e1ebe2a94758fa35c227e1e655ef2309',
+  hash: 'cf976b15443ff0d40fc2d6379fb684577c35153261971e96ecaea669e16ab36b',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -406,132 +332,6 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   initial: (context, kept) => firstState(rulesOfHandler, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfHandler, context, state, input, watch),
   quick: quickStep(rulesOfHandler, copyOfHandler),
-}
-
-export interface SuccessorConfig {
-  readonly cluster: NodeId
-  readonly bid: Bid
-}
-
-export interface SuccessorState {
-  readonly begun: boolean
-  readonly armed: SortedSet<Named>
-}
-
-type SuccessorGiven = Given<SuccessorConfig>
-type SuccessorReading = Reading<SuccessorConfig, SuccessorState>
-type SuccessorWork = Work<SuccessorConfig, SuccessorState>
-
-/** The state before `start`. */
-function freshOfSuccessor(): SuccessorState {
-  return {
-    begun: false,
-    armed: emptySet(),
-  }
-}
-
-/** A state to write to. */
-function copyOfSuccessor(state: SuccessorState): Open<SuccessorState> {
-  return {
-    begun: state.begun,
-    armed: state.armed,
-  }
-}
-
-/** Which handler takes an input of this name, or why none does. */
-function reactOfSuccessor(name: string): Reaction<SuccessorWork> {
-  return match<string, Reaction<SuccessorWork>>(name)
-    .with('start', () => x => onStart(x))
-    .with('CibSurveyed', () => (x, { body, from }) => onCibSurveyed(x, body as CibSurveyed, from))
-    .otherwise(() => ignoring('not handled here'))
-}
-
-/** spec/ticket/models/registry.mu:70 */
-function onStart(x: SuccessorWork): void {
-  const { config } = x
-  x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
-}
-
-/** spec/ticket/models/registry.mu:71 */
-function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
-  const { config, state } = x
-  const partition = Partition$({
-    members: setOf<NodeId>([1]),
-    configured: setOf<NodeId>([1]),
-    quorate: true,
-    fencing: true,
-    needsQuorum: true,
-    maintenance: false,
-  })
-  x.emit(TakeOver$({
-    kind: 'TakeOver',
-    survey: ClusterSurvey$({ partition, grant: has2 ? ClusterGrant$({ remaining: null }) : null }),
-    settings: StoredSettings$({
-      bid: config.bid,
-      attributes: emptyMap<string, string>(),
-      revoked: null,
-      revoking: false,
-      inUse: false,
-      lastOwned: null,
-      granted: false,
-    }),
-  }))
-  if (x.asked(0, !state.begun)) {
-    x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
-  }
-  state.begun = x.wrote(1, true)
-}
-
-const settingsOfSuccessor: Settings<SuccessorConfig> = {
-  fields: [
-    { name: 'cluster', shape: { kind: 'node' }, optional: false },
-    { name: 'bid', shape: BidShape, optional: false },
-  ],
-  defaults: {},
-  requires: [],
-}
-
-const sitesOfSuccessor: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 85, column: 8, text: 'not begun' },
-  /* 1 */ { kind: 'assign', file, line: 86, column: 5, text: 'begun := true', field: 'begun' },
-]
-
-const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
-  state: [
-    { name: 'begun', shape: { kind: 'bool' }, durable: true },
-  ],
-  fresh: freshOfSuccessor,
-  react: reactOfSuccessor,
-  draft: (before, write) => produce<SuccessorState, Open<SuccessorState>>(before, write),
-}
-
-/**
- * Reads the cluster at the start of a floating member, in a site with fencing.
- * (spec/ticket/models/registry.mu:62)
- */
-export const Successor: Machine<SuccessorConfig, SuccessorState, {
-  hears: never,
-  emits: TakeOver | GrantTicket,
-  messages: CibSurveyed | CibSurvey,
-}> = {
-  kind: 'machine',
-  name: 'Successor',
-  module: 'ticket/models/registry',
-  hash: '682f616450292229c0face71f5f471beba915f94617e9dd51826bbd849ebef65',
-  config: settingsOfSuccessor.fields,
-  phases: [],
-  state: rulesOfSuccessor.state,
-  timers: [],
-  receives: [CibSurveyedShape],
-  hears: [],
-  sends: [CibSurveyShape],
-  emits: [TakeOverShape, GrantTicketShape],
-  sites: sitesOfSuccessor,
-  rules: rulesOfSuccessor,
-  configure: (self, given) => configure(settingsOfSuccessor, self, given),
-  initial: (context, kept) => firstState(rulesOfSuccessor, context, kept),
-  step: (context, state, input, watch) => takeStep(rulesOfSuccessor, context, state, input, watch),
-  quick: quickStep(rulesOfSuccessor, copyOfSuccessor),
 }
 
 export interface StopwatchConfig {}
@@ -573,20 +373,20 @@ function reactOfStopwatch(name: string): Reaction<StopwatchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry.mu:96 */
+/** spec/ticket/models/registry.mu:67 */
 function onGrantTicketOfStopwatch(x: StopwatchWork, { immediate }: GrantTicket): void {
   if (x.asked(0, !immediate)) {
     x.arm(waited, 5000)
   }
 }
 
-/** spec/ticket/models/registry.mu:99 */
+/** spec/ticket/models/registry.mu:70 */
 function onWriteTicketOfStopwatch(x: StopwatchWork, { granted }: WriteTicket): void {
   const { state } = x
   state.early = x.wrote(1, state.early || granted && has(state.armed, waited))
 }
 
-/** spec/ticket/models/registry.mu:100 */
+/** spec/ticket/models/registry.mu:71 */
 function onWaited(x: StopwatchWork): void {
   x.ignore('the timer only measures time')
 }
@@ -598,8 +398,8 @@ const settingsOfStopwatch: Settings<StopwatchConfig> = {
 }
 
 const sitesOfStopwatch: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 97, column: 8, text: 'not immediate' },
-  /* 1 */ { kind: 'assign', file, line: 99, column: 29, text: 'early := early or granted and armed(waited)', field: 'early' },
+  /* 0 */ { kind: 'if', file, line: 68, column: 8, text: 'not immediate' },
+  /* 1 */ { kind: 'assign', file, line: 70, column: 29, text: 'early := early or granted and armed(waited)', field: 'early' },
 ]
 
 const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
@@ -613,7 +413,7 @@ const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
 
 /**
  * Records whether a grant is written within 5 s of the operator's request.
- * (spec/ticket/models/registry.mu:91)
+ * (spec/ticket/models/registry.mu:62)
  */
 export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   hears: GrantTicket | WriteTicket,
@@ -623,7 +423,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'ticket/models/registry',
-  hash: '90daa99f2eaf89a1555582b3382888af9bb87a163d3ca5b56ece5de0a5ba930e',
+  hash: 'b0b8308d5dc6663c4af6a180d100648b52847a0013ae90c87ecaabb5b3a8b0ff',
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

@@ -71,14 +71,14 @@ function reactOfSurveyor(name: string): Reaction<SurveyorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/site-outages.mu:20 */
+/** spec/ticket/models/site-outages.mu:21 */
 function onSurveyCluster(x: SurveyorWork): void {
   const { config } = x
   x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
   x.arm(timeout, 1000)
 }
 
-/** spec/ticket/models/site-outages.mu:24 */
+/** spec/ticket/models/site-outages.mu:25 */
 function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: NodeId): void {
   x.cancel(timeout)
   const partition = Partition$({
@@ -96,7 +96,7 @@ function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: N
   }))
 }
 
-/** spec/ticket/models/site-outages.mu:29 */
+/** spec/ticket/models/site-outages.mu:30 */
 function onTimeout(x: SurveyorWork): void {
   x.emit(ClusterSurveyed$({ kind: 'ClusterSurveyed', survey: null, shutdown: null }))
 }
@@ -118,7 +118,7 @@ const rulesOfSurveyor: Rules<SurveyorConfig, SurveyorState> = {
   draft: (before, write) => produce<SurveyorState, Open<SurveyorState>>(before, write),
 }
 
-/** The host's part of a survey. (spec/ticket/models/site-outages.mu:14) */
+/** The host's part of a survey. (spec/ticket/models/site-outages.mu:15) */
 export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   hears: SurveyCluster,
   emits: ClusterSurveyed,
@@ -127,7 +127,7 @@ export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   kind: 'machine',
   name: 'Surveyor',
   module: 'ticket/models/site-outages',
-  hash: 'e2f8e8cd334650b6b631d85a2a7af970fed748d790afb254782b5aea0562fc45',
+  hash: 'be6ca84111a17f2618430ec2f838cf556b46930359907bc97edf90e16a23f297',
   config: settingsOfSurveyor.fields,
   phases: [],
   state: rulesOfSurveyor.state,
@@ -179,7 +179,7 @@ function reactOfCrashes(name: string): Reaction<CrashesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/site-outages.mu:36 */
+/** spec/ticket/models/site-outages.mu:37 */
 function onCrash(x: CrashesWork, node: NodeId): void {
   const { state } = x
   state.victims = x.wrote(0, union(state.victims, setOf<NodeId>([node])))
@@ -192,7 +192,7 @@ const settingsOfCrashes: Settings<CrashesConfig> = {
 }
 
 const sitesOfCrashes: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 36, column: 22, text: 'victims := victims + { node }', field: 'victims' },
+  /* 0 */ { kind: 'assign', file, line: 37, column: 22, text: 'victims := victims + { node }', field: 'victims' },
 ]
 
 const rulesOfCrashes: Rules<CrashesConfig, CrashesState> = {
@@ -204,12 +204,12 @@ const rulesOfCrashes: Rules<CrashesConfig, CrashesState> = {
   draft: (before, write) => produce<CrashesState, Open<CrashesState>>(before, write),
 }
 
-/** spec/ticket/models/site-outages.mu:32 */
+/** spec/ticket/models/site-outages.mu:33 */
 export const Crashes: Machine<CrashesConfig, CrashesState> = {
   kind: 'monitor',
   name: 'Crashes',
   module: 'ticket/models/site-outages',
-  hash: 'd4059283d512da02681d404a36ae0e574bc0fd14a728a0263b792d0375aee9a7',
+  hash: '94f497a6d9f37b5c989d9cf966f80ff82f4580e5d4f6904dda2ff0c2047c8e61',
   config: settingsOfCrashes.fields,
   phases: [],
   state: rulesOfCrashes.state,

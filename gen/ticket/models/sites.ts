@@ -35,7 +35,7 @@ import {
   WriteCibShape,
   type WriteOutcome,
 } from '../../ticket/cib-writer.ts'
-import { type GrantTicket, GrantTicketShape, type MayExit, MayExitShape } from '../../ticket/ticket.ts'
+import { type GrantTicket, GrantTicketShape, type MayExit, MayExitShape } from '../../ticket/messages.ts'
 
 /**
  * Two sites and an arbitrator, checked by where the service runs. Nodes 1 to 3 are the members; 4 and 5 are the clusters of sites 1
@@ -45,12 +45,12 @@ import { type GrantTicket, GrantTicketShape, type MayExit, MayExitShape } from '
 const file = 'spec/ticket/models/sites.mu'
 const { delay, int, mod } = partialOps(file)
 
-/** The state of the ticket in a cluster: granted, in standby or revoked. (spec/ticket/models/sites.mu:10) */
+/** The state of the ticket in a cluster: granted, in standby or revoked. (spec/ticket/models/sites.mu:11) */
 export type Wish = 'Run' | 'Standby' | 'Stop'
 
 /**
  * A call to the cluster's node, and its answer. `call` changes after each timeout, and so distinguishes a late answer from the current
- * one. (spec/ticket/models/sites.mu:13)
+ * one. (spec/ticket/models/sites.mu:14)
  */
 export type CibWrite = Rec & {
   readonly kind: 'CibWrite'
@@ -59,37 +59,37 @@ export type CibWrite = Rec & {
   readonly call: number
 }
 
-/** spec/ticket/models/sites.mu:14 */
+/** spec/ticket/models/sites.mu:15 */
 export type CibStopped = Rec & { readonly kind: 'CibStopped'; readonly call: number; readonly stopped: boolean }
 
 /**
  * The node has shut down, and has recorded whether it left the service running.
- * (spec/ticket/models/sites.mu:16)
+ * (spec/ticket/models/sites.mu:17)
  */
 export type CibClosed = Rec & { readonly kind: 'CibClosed'; readonly call: number; readonly running: boolean }
 
-/** spec/ticket/models/sites.mu:17 */
+/** spec/ticket/models/sites.mu:18 */
 export type CibSurvey = Rec & { readonly kind: 'CibSurvey' }
 
-/** spec/ticket/models/sites.mu:18 */
+/** spec/ticket/models/sites.mu:19 */
 export type CibSurveyed = Rec & { readonly kind: 'CibSurveyed'; readonly granted: boolean; readonly up: boolean }
 
-/** spec/ticket/models/sites.mu:19 */
+/** spec/ticket/models/sites.mu:20 */
 export type PowerFails = Rec & { readonly kind: 'PowerFails' }
 
-/** spec/ticket/models/sites.mu:20 */
+/** spec/ticket/models/sites.mu:21 */
 export type ProcessEnds = Rec & { readonly kind: 'ProcessEnds' }
 
 /**
  * At a cluster: maintenance mode begins or ends; its node is shut down; it is started again.
- * (spec/ticket/models/sites.mu:22)
+ * (spec/ticket/models/sites.mu:23)
  */
 export type Maintain = Rec & { readonly kind: 'Maintain'; readonly on: boolean }
 
-/** spec/ticket/models/sites.mu:23 */
+/** spec/ticket/models/sites.mu:24 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
-/** spec/ticket/models/sites.mu:24 */
+/** spec/ticket/models/sites.mu:25 */
 export type StartNode = Rec & { readonly kind: 'StartNode' }
 
 export const WishShape: EnumShape = {
@@ -222,14 +222,14 @@ function reactOfCibWriter(name: string): Reaction<CibWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** Nothing runs when the sites are first set up. (spec/ticket/models/sites.mu:44) */
+/** Nothing runs when the sites are first set up. (spec/ticket/models/sites.mu:45) */
 function onStart(x: CibWriterWork): void {
   const { state } = x
   state.vacant = x.wrote(1, !state.begun)
   state.begun = x.wrote(2, true)
 }
 
-/** spec/ticket/models/sites.mu:48 */
+/** spec/ticket/models/sites.mu:49 */
 function onWriteCib(x: CibWriterWork, { entry, validFor }: WriteCib): void {
   const { config, state } = x
   state.revoking = x.wrote(3, entry === 'Revoked')
@@ -246,7 +246,7 @@ function onWriteCib(x: CibWriterWork, { entry, validFor }: WriteCib): void {
   }
 }
 
-/** spec/ticket/models/sites.mu:59 */
+/** spec/ticket/models/sites.mu:60 */
 function onCibStopped(x: CibWriterWork, { call: theirs, stopped: stopped2 }: CibStopped, cluster: NodeId): void {
   const { state } = x
   // the call has timed out
@@ -255,7 +255,7 @@ function onCibStopped(x: CibWriterWork, { call: theirs, stopped: stopped2 }: Cib
   answer(x, NodeWrote$({ kind: 'NodeWrote', stopped: stopped2 }))
 }
 
-/** spec/ticket/models/sites.mu:64 */
+/** spec/ticket/models/sites.mu:65 */
 function onCibClosed(x: CibWriterWork, { call: theirs, running }: CibClosed, cluster: NodeId): void {
   const { state } = x
   // the call has timed out
@@ -269,19 +269,19 @@ function onCibClosed(x: CibWriterWork, { call: theirs, running }: CibClosed, clu
   )
 }
 
-/** spec/ticket/models/sites.mu:68 */
+/** spec/ticket/models/sites.mu:69 */
 function onUnanswered(x: CibWriterWork): void {
   const { state } = x
-  state.call = x.wrote(9, mod(int(state.call + 1, '69:14'), 2, '69:13'))
+  state.call = x.wrote(9, mod(int(state.call + 1, '70:14'), 2, '70:13'))
   answer(x, WriteFailed$({ kind: 'WriteFailed' }))
 }
 
-/** spec/ticket/models/sites.mu:77 */
+/** spec/ticket/models/sites.mu:78 */
 function onMayExit(x: CibWriterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/ticket/models/sites.mu:72 */
+/** spec/ticket/models/sites.mu:73 */
 function answer(x: CibWriterWork, outcome: WriteOutcome): void {
   const { state } = x
   x.cancel(unanswered)
@@ -301,16 +301,16 @@ const settingsOfCibWriter: Settings<CibWriterConfig> = {
 }
 
 const sitesOfCibWriter: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 74, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'vacant := not begun', field: 'vacant' },
-  /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'begun := true', field: 'begun' },
-  /* 3 */ { kind: 'assign', file, line: 49, column: 5, text: 'revoking := entry is Revoked', field: 'revoking' },
-  /* 4 */ { kind: 'assign', file, line: 50, column: 5, text: 'vacant := vacant and revoking', field: 'vacant' },
-  /* 5 */ { kind: 'if', file, line: 51, column: 8, text: 'vacant' },
-  /* 6 */ { kind: 'when', file, line: 60, column: 10, text: 'theirs == call and armed(unanswered)', reason: 'the call has timed out' },
-  /* 7 */ { kind: 'assign', file, line: 61, column: 5, text: 'vacant := revoking and stopped', field: 'vacant' },
-  /* 8 */ { kind: 'when', file, line: 65, column: 10, text: 'theirs == call and armed(unanswered)', reason: 'the call has timed out' },
-  /* 9 */ { kind: 'assign', file, line: 69, column: 5, text: 'call := (call + 1) mod 2', field: 'call' },
+  /* 0 */ { kind: 'assign', file, line: 75, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 1 */ { kind: 'assign', file, line: 46, column: 5, text: 'vacant := not begun', field: 'vacant' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'begun := true', field: 'begun' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 5, text: 'revoking := entry is Revoked', field: 'revoking' },
+  /* 4 */ { kind: 'assign', file, line: 51, column: 5, text: 'vacant := vacant and revoking', field: 'vacant' },
+  /* 5 */ { kind: 'if', file, line: 52, column: 8, text: 'vacant' },
+  /* 6 */ { kind: 'when', file, line: 61, column: 10, text: 'theirs == call and armed(unanswered)', reason: 'the call has timed out' },
+  /* 7 */ { kind: 'assign', file, line: 62, column: 5, text: 'vacant := revoking and stopped', field: 'vacant' },
+  /* 8 */ { kind: 'when', file, line: 66, column: 10, text: 'theirs == call and armed(unanswered)', reason: 'the call has timed out' },
+  /* 9 */ { kind: 'assign', file, line: 70, column: 5, text: 'call := (call + 1) mod 2', field: 'call' },
 ]
 
 const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
@@ -325,7 +325,7 @@ const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
   draft: (before, write) => produce<CibWriterState, Open<CibWriterState>>(before, write),
 }
 
-/** The control socket between `TicketWriter` and the cluster. (spec/ticket/models/sites.mu:27) */
+/** The control socket between `TicketWriter` and the cluster. (spec/ticket/models/sites.mu:28) */
 export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   hears: WriteCib | MayExit,
   emits: CibWritten | ProcessEnds,
@@ -334,7 +334,7 @@ export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   kind: 'machine',
   name: 'CibWriter',
   module: 'ticket/models/sites',
-  hash: '9128b27e4f03d947c44555c4feed0e35dc34f01442c41dcb7261fe545469936f',
+  hash: '7a7074ece8775c0f89498e6f91a835d50b1c02d1a063aa925399005aa5bf423d',
   config: settingsOfCibWriter.fields,
   phases: [],
   state: rulesOfCibWriter.state,
@@ -418,12 +418,12 @@ function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/sites.mu:106 */
+/** spec/ticket/models/sites.mu:107 */
 function onStartOfSiteCluster(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:107 */
+/** spec/ticket/models/sites.mu:108 */
 function onCibWrite(x: SiteClusterWork, { wish: next, validFor, call }: CibWrite, member: NodeId): void {
   const { config, state } = x
   if (x.asked(8, hasLeft(x))) {
@@ -433,27 +433,27 @@ function onCibWrite(x: SiteClusterWork, { wish: next, validFor, call }: CibWrite
     if (x.asked(10, state.wish === 'Stop')) {
       x.cancel(lease)
     } else {
-      x.arm(lease, delay(int(validFor + config.lag, '112:61'), '112:47'))
+      x.arm(lease, delay(int(validFor + config.lag, '113:61'), '113:47'))
     }
     act(x)
     x.send(CibStopped$({ kind: 'CibStopped', call, stopped: state.wish !== 'Run' && !state.running }), member)
   }
 }
 
-/** spec/ticket/models/sites.mu:117 */
+/** spec/ticket/models/sites.mu:118 */
 function onCibSurvey(x: SiteClusterWork, member: NodeId): void {
   const { state } = x
   x.send(CibSurveyed$({ kind: 'CibSurveyed', granted: state.wish !== 'Stop', up: !hasLeft(x) }), member)
 }
 
-/** spec/ticket/models/sites.mu:118 */
+/** spec/ticket/models/sites.mu:119 */
 function onLease(x: SiteClusterWork): void {
   const { state } = x
   state.wish = x.wrote(11, 'Stop')
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:132 */
+/** spec/ticket/models/sites.mu:133 */
 function onStopped(x: SiteClusterWork): void {
   const { state } = x
   state.running = x.wrote(12, false)
@@ -462,7 +462,7 @@ function onStopped(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:138 */
+/** spec/ticket/models/sites.mu:139 */
 function onMaintain(x: SiteClusterWork, { on: enabled }: Maintain): void {
   const { state } = x
   if (!x.asked(13, !hasLeft(x))) return x.refuse(13) // no node takes the command
@@ -470,14 +470,14 @@ function onMaintain(x: SiteClusterWork, { on: enabled }: Maintain): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:143 */
+/** spec/ticket/models/sites.mu:144 */
 function onStopNode(x: SiteClusterWork): void {
   const { state } = x
   state.leaving = x.wrote(15, true)
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:147 */
+/** spec/ticket/models/sites.mu:148 */
 function onStartNode(x: SiteClusterWork): void {
   const { state } = x
   if (!x.asked(16, hasLeft(x))) return x.refuse(16) // it is still shutting down
@@ -487,17 +487,17 @@ function onStartNode(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:154 */
+/** spec/ticket/models/sites.mu:155 */
 function onFenced(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/ticket/models/sites.mu:155 */
+/** spec/ticket/models/sites.mu:156 */
 function onPowerFails(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/ticket/models/sites.mu:122 */
+/** spec/ticket/models/sites.mu:123 */
 function act(x: SiteClusterWork): void {
   const { config, state } = x
   if (!x.asked(0, !state.maintenance)) return // the service is unmanaged
@@ -516,7 +516,7 @@ function act(x: SiteClusterWork): void {
   }
 }
 
-/** spec/ticket/models/sites.mu:156 */
+/** spec/ticket/models/sites.mu:157 */
 function powerOff(x: SiteClusterWork): void {
   const { self, state } = x
   state.running = x.wrote(7, false)
@@ -524,7 +524,7 @@ function powerOff(x: SiteClusterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/ticket/models/sites.mu:104 */
+/** spec/ticket/models/sites.mu:105 */
 function hasLeft({ state }: SiteClusterReading): boolean {
   return state.leaving && (state.maintenance || !state.running)
 }
@@ -545,25 +545,25 @@ const settingsOfSiteCluster: Settings<SiteClusterConfig> = {
 }
 
 const sitesOfSiteCluster: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 123, column: 10, text: 'not maintenance', reason: 'the service is unmanaged' },
-  /* 1 */ { kind: 'if', file, line: 124, column: 8, text: 'wish == Run and not leaving' },
-  /* 2 */ { kind: 'if', file, line: 125, column: 10, text: 'not running' },
-  /* 3 */ { kind: 'assign', file, line: 126, column: 7, text: 'running := true', field: 'running' },
-  /* 4 */ { kind: 'if', file, line: 127, column: 15, text: 'running' },
-  /* 5 */ { kind: 'if', file, line: 128, column: 10, text: 'not armed(stopped)' },
-  /* 6 */ { kind: 'if', file, line: 129, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
-  /* 7 */ { kind: 'assign', file, line: 157, column: 5, text: 'running := false', field: 'running' },
-  /* 8 */ { kind: 'if', file, line: 108, column: 8, text: 'hasLeft()' },
-  /* 9 */ { kind: 'assign', file, line: 111, column: 7, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
-  /* 10 */ { kind: 'if', file, line: 112, column: 10, text: 'wish == Stop' },
-  /* 11 */ { kind: 'assign', file, line: 119, column: 5, text: 'wish := Stop', field: 'wish' },
-  /* 12 */ { kind: 'assign', file, line: 133, column: 5, text: 'running := false', field: 'running' },
-  /* 13 */ { kind: 'when', file, line: 139, column: 10, text: 'not hasLeft()', reason: 'no node takes the command' },
-  /* 14 */ { kind: 'assign', file, line: 140, column: 5, text: 'maintenance := enabled', field: 'maintenance' },
-  /* 15 */ { kind: 'assign', file, line: 144, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 16 */ { kind: 'when', file, line: 148, column: 10, text: 'hasLeft()', reason: 'it is still shutting down' },
-  /* 17 */ { kind: 'assign', file, line: 149, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 18 */ { kind: 'assign', file, line: 150, column: 5, text: 'wish := Stop', field: 'wish' },
+  /* 0 */ { kind: 'when', file, line: 124, column: 10, text: 'not maintenance', reason: 'the service is unmanaged' },
+  /* 1 */ { kind: 'if', file, line: 125, column: 8, text: 'wish == Run and not leaving' },
+  /* 2 */ { kind: 'if', file, line: 126, column: 10, text: 'not running' },
+  /* 3 */ { kind: 'assign', file, line: 127, column: 7, text: 'running := true', field: 'running' },
+  /* 4 */ { kind: 'if', file, line: 128, column: 15, text: 'running' },
+  /* 5 */ { kind: 'if', file, line: 129, column: 10, text: 'not armed(stopped)' },
+  /* 6 */ { kind: 'if', file, line: 130, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
+  /* 7 */ { kind: 'assign', file, line: 158, column: 5, text: 'running := false', field: 'running' },
+  /* 8 */ { kind: 'if', file, line: 109, column: 8, text: 'hasLeft()' },
+  /* 9 */ { kind: 'assign', file, line: 112, column: 7, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
+  /* 10 */ { kind: 'if', file, line: 113, column: 10, text: 'wish == Stop' },
+  /* 11 */ { kind: 'assign', file, line: 120, column: 5, text: 'wish := Stop', field: 'wish' },
+  /* 12 */ { kind: 'assign', file, line: 134, column: 5, text: 'running := false', field: 'running' },
+  /* 13 */ { kind: 'when', file, line: 140, column: 10, text: 'not hasLeft()', reason: 'no node takes the command' },
+  /* 14 */ { kind: 'assign', file, line: 141, column: 5, text: 'maintenance := enabled', field: 'maintenance' },
+  /* 15 */ { kind: 'assign', file, line: 145, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 16 */ { kind: 'when', file, line: 149, column: 10, text: 'hasLeft()', reason: 'it is still shutting down' },
+  /* 17 */ { kind: 'assign', file, line: 150, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 18 */ { kind: 'assign', file, line: 151, column: 5, text: 'wish := Stop', field: 'wish' },
 ]
 
 const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
@@ -580,7 +580,7 @@ const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
 
 /**
  * A cluster with one service. A crash is that of its daemon: the service keeps running.
- * (spec/ticket/models/sites.mu:81)
+ * (spec/ticket/models/sites.mu:82)
  */
 export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   hears: Maintain | StopNode | StartNode | PowerFails,
@@ -590,7 +590,7 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'ticket/models/sites',
-  hash: 'fc4aecac0dabdb50b1d16333dbbef908ee64e3e381a3146de929b8bb6f379272',
+  hash: '7524fb18d2392e1d19c5ab29661913a28e4e84583e176023ccb6888c51583986',
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,
@@ -649,7 +649,7 @@ function reactOfFirstGrant(name: string): Reaction<FirstGrantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/sites.mu:173 */
+/** spec/ticket/models/sites.mu:174 */
 function onStartOfFirstGrant(x: FirstGrantWork): void {
   const { config, self, state } = x
   if (x.asked(0, config.grants && (config.at ?? self) === self && !state.done)) {
@@ -671,8 +671,8 @@ const settingsOfFirstGrant: Settings<FirstGrantConfig> = {
 }
 
 const sitesOfFirstGrant: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 174, column: 8, text: 'config.grants and config.at ?? self == self and not done' },
-  /* 1 */ { kind: 'assign', file, line: 177, column: 5, text: 'done := true', field: 'done' },
+  /* 0 */ { kind: 'if', file, line: 175, column: 8, text: 'config.grants and config.at ?? self == self and not done' },
+  /* 1 */ { kind: 'assign', file, line: 178, column: 5, text: 'done := true', field: 'done' },
 ]
 
 const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
@@ -684,7 +684,7 @@ const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
   draft: (before, write) => produce<FirstGrantState, Open<FirstGrantState>>(before, write),
 }
 
-/** Grants the ticket once, when the sites are first set up. (spec/ticket/models/sites.mu:164) */
+/** Grants the ticket once, when the sites are first set up. (spec/ticket/models/sites.mu:165) */
 export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   hears: never,
   emits: GrantTicket,
@@ -693,7 +693,7 @@ export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   kind: 'machine',
   name: 'FirstGrant',
   module: 'ticket/models/sites',
-  hash: '2c5ad2d189c0581135ee5b85463fc3ad807b70ac29e5d92e314b6def774cbdff',
+  hash: '7da9a7399cca06dbe6ff47d30d5ea66de4289eba31ff6d974ef9ad4d14458383',
   config: settingsOfFirstGrant.fields,
   phases: [],
   state: rulesOfFirstGrant.state,

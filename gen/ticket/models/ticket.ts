@@ -16,7 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type GrantTicket, GrantTicketShape } from '../../ticket/ticket.ts'
+import { type GrantTicket, GrantTicketShape } from '../../ticket/messages.ts'
 
 /**
  * Two sites and an arbitrator, with clocks. Site 1 owns the ticket when a search begins, and is then cut off. A site with `granted`
@@ -58,7 +58,7 @@ function react(name: string): Reaction<OperatorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/ticket.mu:10 */
+/** spec/ticket/models/ticket.mu:11 */
 function onStart(x: OperatorWork): void {
   x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
 }
@@ -78,12 +78,12 @@ const rules: Rules<OperatorConfig, OperatorState> = {
   draft: (before, write) => produce<OperatorState, Open<OperatorState>>(before, write),
 }
 
-/** An operator grants the ticket to this site as soon as it is up. (spec/ticket/models/ticket.mu:9) */
+/** An operator grants the ticket to this site as soon as it is up. (spec/ticket/models/ticket.mu:10) */
 export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, emits: GrantTicket, messages: never }> = {
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'e3e0b20c67f3d97942c09dc1a1e7d53116d032d334704f625e68cc25713b60fd',
+  hash: 'a1ee047c7cfb6b5e23956b5df1dab14d468feb9917275aa009275ea4c65a3c89',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -30,7 +30,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type DrainTicket, DrainTicketShape, type WriteTicket, WriteTicketShape } from '../../ticket/ticket.ts'
+import { type DrainTicket, DrainTicketShape, type WriteTicket, WriteTicketShape } from '../../ticket/messages.ts'
 
 /**
  * The invariant for a packet capture of booth: a ticket never has two owners. A site owns it from the moment at which a majority has
@@ -220,7 +220,7 @@ export const TicketLaws: Machine<TicketLawsConfig, TicketLawsState> = {
   kind: 'monitor',
   name: 'TicketLaws',
   module: 'ticket/properties/captures',
-  hash: '19f04a9fdd5f6d52887b0510e14f9a5c9e116d53459e619d01a0ed83294030ea',
+  hash: '3f63717890628bc0332a341ef9dbabfa70e504867fea326d4805f55e79d1c24d',
   config: settingsOfTicketLaws.fields,
   phases: [],
   state: rulesOfTicketLaws.state,
@@ -331,7 +331,7 @@ export const GrantsApart: Machine<GrantsApartConfig, GrantsApartState> = {
   kind: 'monitor',
   name: 'GrantsApart',
   module: 'ticket/properties/captures',
-  hash: 'fcba21bab242eb79a7a6a9321f3cb1047bba44532ca2bd57a433b0b9d49f3cab',
+  hash: 'ade021a31216b31651365b672eaf290c96526ebeea707c22949e09e93d4bd52c',
   config: settingsOfGrantsApart.fields,
   phases: [],
   state: rulesOfGrantsApart.state,

@@ -17,7 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Answered, AnsweredShape, type Result, type WriteTicket, WriteTicketShape } from '../../ticket/ticket.ts'
+import { type Answered, AnsweredShape, type Result, type WriteTicket, WriteTicketShape } from '../../ticket/messages.ts'
 
 /**
  * The liveness guarantee of tickets: once faults end, all members agree on the owner, and the service runs at one site if any site can
@@ -137,7 +137,7 @@ export const TicketConverges: Machine<TicketConvergesConfig, TicketConvergesStat
   kind: 'monitor',
   name: 'TicketConverges',
   module: 'ticket/properties/convergence',
-  hash: 'eca8bf735e6b89353fca9c3f178855f8d4a09c8b39aa50ce751b0c5ed53897da',
+  hash: '01d586978b76d8f1d299056ec518ba4b5e6cdcf5b7f0c4fac2a6e0b212ea62df',
   config: settingsOfTicketConverges.fields,
   phases: [],
   state: rulesOfTicketConverges.state,
@@ -244,7 +244,7 @@ export const TicketUse: Machine<TicketUseConfig, TicketUseState> = {
   kind: 'monitor',
   name: 'TicketUse',
   module: 'ticket/properties/convergence',
-  hash: 'ff6252f07f6e69bd030035e17087d316b995e175c36b7bb0d82c0c2aaab69644',
+  hash: '3d13c8ec16c39eb5ca1716186f26b4c443e9431a9065c41e92c09d8a1198e303',
   config: settingsOfTicketUse.fields,
   phases: [],
   state: rulesOfTicketUse.state,

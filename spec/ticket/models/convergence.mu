@@ -1,7 +1,8 @@
 /// Members that miss a grant or a revoke, checked against `ticket/properties/convergence`. Nodes 1 and 2 are sites, and 3 is the
 /// arbitrator. Site 1 owns the ticket when a search begins. Each event of a schedule happens at any time.
 
-use ticket/ticket: Ticket, GrantTicket, RevokeTicket, Renewing, Update
+use ticket/ticket: Ticket
+use ticket/messages: GrantTicket, RevokeTicket, Renewing, Update
 use ticket/properties/convergence: TicketUse, agreeOnOwner, isServed
 use ticket/manual: ManualTicket
 use ticket/candidacy: Candidacy
@@ -20,7 +21,7 @@ model ConvergenceRules {
       timeout: 1s,
       retries: 0,
       acquireAfter: 1s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2
     },

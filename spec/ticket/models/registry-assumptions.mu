@@ -2,7 +2,8 @@
 /// derive from: `TicketRegistryLoose` (drift), `SitesSlowStop` (the time to stop) and `SitesOrphaned` (a daemon is left to stop it).
 
 use totem/types: Regular
-use ticket/ticket: Ticket, Ack
+use ticket/ticket: Ticket
+use ticket/messages: Ack
 use ticket/candidacy: Candidacy, Partition, PartitionIs
 use ticket/models/ticket: TicketRegistry
 use ticket/models/sites: SitesKill, SitesCut, SitesArbitratorWiped, Arbitrator
@@ -35,7 +36,7 @@ model TicketForged of TicketRegistry {
       renewalFreq: 2s,
       timeout: 1s,
       retries: 0,
-      keeps: Registry,
+      protocol: Registry,
       rounds: 2,
       acquireAfter: 1s,
       drift: 1_000
@@ -54,7 +55,7 @@ model TicketForged of TicketRegistry {
 
 /// The arbitrator forgets its promise at a restart, and does not know that it has: it is a boothd, or has an old state folder.
 model SitesForgetful of SitesArbitratorWiped {
-  nodes arbitrator { keeps: Booth }
+  nodes arbitrator { protocol: Booth }
   expect violated once in 28 steps
 }
 
@@ -75,7 +76,7 @@ model SitesOtherMembers of SitesCut {
     renewalFreq: 2s,
     timeout: 1s,
     retries: 0,
-    keeps: Registry,
+    protocol: Registry,
     rounds: 2,
     acquireAfter: 2s,
     drift: 1_000_000

@@ -1,15 +1,15 @@
 /// The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
 /// clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1. `registry-floating` has the models with a floating member.
 
-use ticket/ticket: Ticket, GrantTicket, RevokeTicket, ReleaseTicket, RevokeCompleted, Elected, WriteTicket, Standing
+use ticket/ticket: Ticket
+use ticket/messages: GrantTicket, RevokeTicket, ReleaseTicket, RevokeCompleted, Elected, WriteTicket, CandidacyChanged
 use ticket/bids: Bid
-use ticket/candidacy: Candidacy, Partition, SetBid, PartitionIs, RunHandler, HandlerEnded
+use ticket/candidacy: Candidacy, SetBid, RunHandler, HandlerEnded
 use ticket/cib-writer: TicketWriter
 use ticket/forwarder: Forwarder
-use ticket/site-status: SiteSurvey, ClusterSurvey, ClusterGrant, StoredSettings, TakeOver
 use ticket/models/ticket: TicketRegistry
 use cluster/properties: ActiveOnce
-use ticket/models/sites: CibWriter, CibSurvey, CibSurveyed, Site, ProcessEnds, FirstGrant, Maintain
+use ticket/models/sites: CibWriter, Site, ProcessEnds, FirstGrant
 
 monitor Ownership {
   state {
@@ -26,7 +26,7 @@ monitor Ownership {
     assert arbitratorNeverOwns: node != 3
     winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }
   }
-  on Standing(willing) at node {
+  on CandidacyChanged(willing) at node {
     unwilling := if willing then unwilling - { node } else unwilling + { node }
   }
   on WriteTicket(granted, term) at node {
@@ -58,35 +58,6 @@ machine Handler {
   }
 }
 
-/// Reads the cluster at the start of a floating member, in a site with fencing.
-machine Successor {
-  config {
-    cluster: Node
-    bid: Bid
-  }
-  durable {
-    begun: bool = false
-  }
-  on start { send CibSurvey to config.cluster }
-  on CibSurveyed(granted: has) from cluster {
-    let partition = Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true)
-    emit TakeOver(
-      survey: ClusterSurvey(partition, grant: if has then Some(ClusterGrant(remaining: None)) else None),
-      settings: StoredSettings(
-        Some(config.bid),
-        {},
-        revoked: None,
-        revoking: false,
-        inUse: false,
-        lastOwned: None,
-        granted: false
-      )
-    )
-    if not begun { emit GrantTicket(immediate: true) }
-    begun := true
-  }
-}
-
 /// Records whether a grant is written within 5 s of the operator's request.
 machine Stopwatch {
   state {
@@ -101,7 +72,6 @@ machine Stopwatch {
 }
 
 stack Bidder = Ticket, Candidacy, Forwarder, TicketWriter, CibWriter, Handler, FirstGrant, Stopwatch
-stack FloatingBidder = Ticket, Candidacy, Forwarder, TicketWriter, CibWriter, SiteSurvey, Successor
 stack Voter = Ticket, Candidacy, Forwarder
 
 const high: Bid = Bid(value: 2, failback: false)
@@ -119,7 +89,7 @@ model RegistryElects {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       assisted: true,
@@ -140,7 +110,7 @@ model RegistryElects {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       assisted: true,
@@ -161,7 +131,7 @@ model RegistryElects {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       assisted: true
@@ -323,7 +293,7 @@ model RegistryRevokes of RegistryFailsBack {
       run RevokeTicket at 2
     }
   }
-  leadsTo relinquished: exists m in second: m.errands != {} ~> Ownership.revoked
+  leadsTo relinquished: exists m in second: m.outstanding != {} ~> Ownership.revoked
   always revokedIsStopped: Ownership.revoked implies no n in here: n.running
   sometimes moves: Ownership.revoked
   expect holds, distinct 14_154
@@ -384,108 +354,6 @@ model RegistryDrift of RegistryFailsBack {
     (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
       and forall m in second: m.Ticket.term <= 1
   expect holds, distinct 1_339_131
-}
-
-/// The owner's member floats, and moves to another node.
-model RegistryMoves of RegistryFailsBack {
-  nodes first: 1 of FloatingBidder {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 4s,
-      renewalFreq: 2s,
-      timeout: 1s,
-      retries: 0,
-      acquireAfter: 2s,
-      keeps: Registry,
-      drift: 1_000_000,
-      rounds: 2,
-      assisted: true,
-      reports: true,
-      floating: true
-    },
-    Candidacy { floating: true, reportLife: 0s },
-    TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },
-    CibWriter { cluster: 4 },
-    Successor { cluster: 4, bid: high }
-  }
-  nodes second: 1
-  world {
-    schedule {}
-    reboots <= 1
-  }
-  always ownsWhileStopping: true
-  always stays: Ownership.restarted subset { 1 } implies forall n in here: n.running
-  leadsTo relinquished: true ~> true
-  sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
-  expect holds, distinct 335_171
-}
-
-const lesser: Partition? = Some(Partition(members: { 2 }, configured: { 1, 2 }, quorate: true, fencing: false))
-const whole: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true))
-/// The floating member is in the smaller partition of its site, and later in the whole site again.
-model RegistrySplits of RegistryMoves {
-  world {
-    reboots <= 0
-    schedule {
-      run PartitionIs(partition: lesser) at 1
-      run PartitionIs(partition: whole) at 1
-    }
-  }
-  always stays: true
-  // Only the random delay ends a duel of two candidates, and a search tries every delay.
-  within early: (forall m in first: m.Ticket.term <= 3) and forall m in second: m.Ticket.term <= 3
-  always onlyPrincipalOwns: forall m in first: m.Candidacy.principal or not m.Ticket.granted
-  leadsTo relinquished:
-    exists m in first: m.Candidacy.principal
-    ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
-  sometimes moves: exists n in there: n.running
-  expect holds, distinct 758_383
-}
-
-const alone: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: false))
-const leftBehind: Partition? = Some(
-  Partition(members: { 2 }, configured: { 1, 2 }, quorate: false, fencing: false, maintenance: true)
-)
-/// A site without fencing is shut down in maintenance mode: first the other node, then that of the member. The service keeps running.
-model RegistryFloatsInMaintenance of RegistryMoves {
-  nodes first { Candidacy { reportLife: 2s } }
-  world {
-    reboots <= 0
-    schedule {
-      run Maintain(on: true) at 4
-      run PartitionIs(partition: leftBehind) at 1
-      run PartitionIs(partition: None) at 1
-    }
-  }
-  sometimes moves: exists m in first: m.Candidacy.partition == None and not m.Candidacy.fencing
-  expect holds, distinct 3_438
-}
-/// The same in a site of one node, which may itself be in maintenance.
-model RegistryFloatsAlone of RegistryFloatsInMaintenance {
-  world {
-    schedule {
-      run Maintain(on: true) at 4
-      run PartitionIs(partition: alone) at 1
-      run PartitionIs(partition: None) at 1
-    }
-  }
-  expect holds, distinct 3_438
-}
-
-const lowerHalf: Partition? = Some(Partition(members: { 1 }, configured: { 1, 2 }, quorate: true, fencing: false))
-/// The node of the member is gone before any survey has seen maintenance mode.
-model RegistryFloatsUnwarned of RegistryFloatsInMaintenance {
-  nodes first { Candidacy { reportLife: 30s } }
-  world {
-    schedule {
-      run PartitionIs(partition: lowerHalf) at 1
-      run Maintain(on: true) at 4
-      run PartitionIs(partition: None, leftActive: true) at 1
-    }
-  }
-  within surveyed: forall m in first: m.Candidacy.partition != None or m.Candidacy.unavailable
-  expect holds, distinct 32_432
 }
 
 /// The owner's messages arrive, but it receives none. booth never fails over in that case.

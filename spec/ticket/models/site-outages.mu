@@ -2,7 +2,8 @@
 /// are numbered as in `sites`, and no site bids.
 
 use cluster/properties: ActiveOnce
-use ticket/ticket: Ticket, ShutDown
+use ticket/ticket: Ticket
+use ticket/messages: ShutDown
 use ticket/candidacy: Candidacy, Partition, SurveyCluster
 use ticket/cib-writer: TicketWriter
 use ticket/properties/convergence: agreeOnOwner, isServed
@@ -48,7 +49,7 @@ model OutageRules {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       assisted: true,
@@ -68,7 +69,7 @@ model OutageRules {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       assisted: true,
@@ -88,7 +89,7 @@ model OutageRules {
     timeout: 1s,
     retries: 0,
     acquireAfter: 2s,
-    keeps: Registry,
+    protocol: Registry,
     drift: 1_000_000,
     rounds: 2
   }

@@ -8,7 +8,7 @@ use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
 use cluster/ticket-requests: ticketOrder, entryAfter, answersStopped
-use ticket/ticket: ShutDown
+use ticket/messages: ShutDown
 use cluster/models/cibs: sized, ticketed
 use cluster/models/world: FragileDisk, Trials
 use cluster/models/abstract-ring: RoomPort, Rooms

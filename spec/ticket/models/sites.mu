@@ -1,7 +1,8 @@
 /// Two sites and an arbitrator, checked by where the service runs. Nodes 1 to 3 are the members; 4 and 5 are the clusters of sites 1
 /// and 2, and fail separately from them. A search begins with the service running at site 1, and ends when site 2 has started it.
 
-use ticket/ticket: Ticket, RevokeTicket, ShutDown, MayExit, GrantTicket
+use ticket/ticket: Ticket
+use ticket/messages: RevokeTicket, ShutDown, MayExit, GrantTicket
 use ticket/cib-writer: TicketWriter, WriteCib, CibWritten, WriteOutcome, Shutdown
 use cluster/properties: ActiveOnce, Activated, Deactivated, PoweredOff
 use cluster/models/world: web
@@ -194,7 +195,7 @@ model SitesKill {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       reports: true
@@ -211,7 +212,7 @@ model SitesKill {
       timeout: 1s,
       retries: 0,
       acquireAfter: 2s,
-      keeps: Registry,
+      protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
       reports: true
@@ -227,7 +228,7 @@ model SitesKill {
     timeout: 1s,
     retries: 0,
     acquireAfter: 2s,
-    keeps: Registry,
+    protocol: Registry,
     drift: 1_000_000,
     rounds: 2
   }

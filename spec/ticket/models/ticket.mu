@@ -1,7 +1,8 @@
 /// Two sites and an arbitrator, with clocks. Site 1 owns the ticket when a search begins, and is then cut off. A site with `granted`
 /// has the ticket in its CIB, and so runs the service.
 
-use ticket/ticket: Ticket, GrantTicket, RevokeTicket
+use ticket/ticket: Ticket
+use ticket/messages: GrantTicket, RevokeTicket
 use ticket/properties/captures: GrantsApart
 use ticket/stacks: TicketMember
 
@@ -87,8 +88,8 @@ model TicketWaits of TicketLostUpdate {
 }
 /// The registry keeps the invariant under the same faults.
 model TicketRegistry of TicketLostUpdate {
-  nodes first { Ticket { acquireAfter: 1s, keeps: Registry, drift: 1_000, rounds: 2 } }
-  nodes others { acquireAfter: 1s, keeps: Registry, drift: 1_000, rounds: 2 }
+  nodes first { Ticket { acquireAfter: 1s, protocol: Registry, drift: 1_000, rounds: 2 } }
+  nodes others { acquireAfter: 1s, protocol: Registry, drift: 1_000, rounds: 2 }
   expect holds, distinct 356_982
 }
 /// A member crashes and restarts at once. Renewals are infrequent, so each one matters.

@@ -3,8 +3,9 @@
 use ticket/ticket: Ticket
 use ticket/candidacy: Candidacy
 use ticket/models/registry: RegistryElects, RegistryWithdraws, RegistryWithdrawsEarly, RegistryWithdrawsRestarts,
-  RegistryStays, RegistryRevokesCut, RegistryMoves, RegistryReleases, RegistryGrantWaits, RegistrySplits,
-  RegistryFloatsInMaintenance, RegistryFloatsAlone, RegistryFloatsUnwarned
+  RegistryStays, RegistryRevokesCut, RegistryReleases, RegistryGrantWaits
+use ticket/models/registry-floating: RegistryMoves, RegistrySplits, RegistryFloatsInMaintenance, RegistryFloatsAlone,
+  RegistryFloatsUnwarned
 use ticket/models/registry-assumptions: SiteSplits
 
 /// The first site to ask for votes wins, regardless of the bids.
@@ -15,7 +16,7 @@ mutant IgnoresBids of Ticket on RegistryElects {
 
 /// A member forgets its vote when the lease of the last owner ends.
 mutant VotesTwice of Ticket on RegistrySplits {
-  change `votesOncePerTerm() and theirs <= spent` to `false`
+  change `votesOncePerTerm() and theirs <= votedTerm` to `false`
   caught by oneWinnerPerTerm
 }
 
@@ -69,7 +70,7 @@ mutant GrantsUnheard of Ticket on RegistryGrantWaits {
 
 /// The member of the smaller partition keeps the ticket.
 mutant LesserPartitionOwns of Ticket on RegistrySplits {
-  change `{ fallSilent() }` to `{ cancel amnesia }`
+  change `{ leaveProtocol() }` to `{ cancel restartWait }`
   caught by onlyPrincipalOwns
 }
 

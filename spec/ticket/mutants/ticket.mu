@@ -13,7 +13,7 @@ mutant VotesWhileValid of Ticket on TicketRegistryReboot {
 
 /// The owner extends its lease when it asks, and not when a majority has answered (upstream cac04ae).
 mutant ExtendsWhenItAsks of Ticket on TicketRegistryReboot {
-  change `arm pledge` to `arm pledge arm expires`
+  change `arm pendingLease` to `arm pendingLease arm expires`
   caught by oneOwner
 }
 
@@ -32,12 +32,12 @@ mutant TellsWhatIsLeft of Ticket on TicketRegistryReboot {
 
 /// The owner makes no allowance for clock drift.
 mutant TrustsClocks of Ticket on TicketRegistryDrift {
-  change `timer pledge = config.expire - 2 * config.expire div config.drift` to `timer pledge = config.expire`
+  change `timer pendingLease as "pledge" = config.expire - 2 * config.expire div config.drift` to `timer pendingLease as "pledge" = config.expire`
   caught by oneOwner
 }
 
 /// The ticket is granted in the CIB before a majority has acknowledged it (upstream 79dd290).
 mutant WritesTooEarly of Ticket on RegistryGrantWaits {
-  change `settle(Some(self))` to `settle(Some(self)) write(true)`
+  change `resetForOwner(Some(self))` to `resetForOwner(Some(self)) writeGrant(true)`
   caught by waits
 }

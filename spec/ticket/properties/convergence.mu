@@ -11,7 +11,7 @@
 ///   node was killed or lost quorum under the running member, left the resources running, or left other nodes behind; or a
 ///   stop has failed and fencing still fails.
 
-use ticket/ticket: Answered, WriteTicket
+use ticket/messages: Answered, WriteTicket
 
 /// `owners` has the owner that each member names.
 fn agreeOnOwner(owners: set<Node?>): bool = size(owners) <= 1

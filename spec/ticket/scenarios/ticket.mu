@@ -1,6 +1,6 @@
 /// How a ticket is granted, lost and revoked.
 
-use ticket/ticket: GrantTicket, RevokeTicket, ShutDown, GrantFound
+use ticket/messages: GrantTicket, RevokeTicket, ShutDown, GrantFound
 use ticket/models/ticket: TicketGiven
 
 scenario "a ticket is granted, revoked, and granted to the other site" on TicketGiven {

@@ -1,4 +1,4 @@
-import type { Obstacle, Standing } from '../../../gen/ticket/ticket.ts'
+import type { Obstacle, Standing } from '../../../gen/ticket/messages.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeStep } from '../../core/stack.ts'
 import type { Log } from '../daemon/daemon.ts'

@@ -1,6 +1,6 @@
 import type { RunHandler as RunSignal } from '../../../gen/ticket/candidacy.ts'
 import type { SeveralOwners } from '../../../gen/ticket/manual.ts'
-import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/ticket/ticket.ts'
+import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'

@@ -1,4 +1,4 @@
-import type { WriteTicket } from '../../../gen/ticket/ticket.ts'
+import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'

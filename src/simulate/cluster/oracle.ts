@@ -1,5 +1,5 @@
 import type { ActiveOnceState, Role } from '../../../gen/cluster/properties.ts'
-import type { WriteTicket } from '../../../gen/ticket/ticket.ts'
+import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'

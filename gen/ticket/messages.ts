@@ -1,0 +1,605 @@
+// Written by `npm run gen` from spec/ticket/messages.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import type { Rec, SortedSet } from '../../src/core/value.ts'
+import { type Offer, OfferShape } from '../ticket/bids.ts'
+
+/** The messages that ticket members exchange, and the signals between the machines of one member and its host. */
+
+/** The reason for an election. (spec/ticket/messages.mu:6) */
+export type Reason = 'Admin' | 'TicketLost' | 'Reacquire' | 'StepDown'
+
+/** The kind of message that an `Ack` acknowledges. (spec/ticket/messages.mu:8) */
+export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
+
+/** spec/ticket/messages.mu:9 */
+export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
+
+/**
+ * The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
+ * (spec/ticket/messages.mu:11)
+ */
+export type Keeping = 'Booth' | 'Registry'
+
+/**
+ * The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
+ * may still own the ticket or be stopping its resources. `Overgrant`: the ticket is already granted. `Idle`: it is not granted.
+ * `Redirect`: the operator must ask the owner. `NoSite`: this member is an arbitrator. `Revoking`: the revoke is stored, and completes
+ * when the resources have stopped. (spec/ticket/messages.mu:16)
+ */
+export type Result =
+  | Rec & { readonly kind: 'Success' }
+  | Rec & { readonly kind: 'More' }
+  | Rec & { readonly kind: 'Pending' }
+  | Rec & { readonly kind: 'Overgrant' }
+  | Rec & { readonly kind: 'Idle' }
+  | Rec & { readonly kind: 'Redirect'; readonly owner: NodeId }
+  | Rec & { readonly kind: 'NoSite' }
+  | Rec & { readonly kind: 'Revoking' }
+
+/**
+ * A site's report on the resources of the ticket. `AllStopped`: the ticket is revoked in the CIB, and no dependent resource is active.
+ * `Unobserved`: it is revoked, and the resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut
+ * down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
+ * and left unmanaged resources active. (spec/ticket/messages.mu:21)
+ */
+export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown' | 'LeftRunning'
+
+/**
+ * Why an operator's request is refused. `NoTaker`: no other site answers and bids.
+ * (spec/ticket/messages.mu:23)
+ */
+export type Obstacle =
+  | Rec & { readonly kind: 'NoBid' }
+  | Rec & { readonly kind: 'NoQuorum' }
+  | Rec & { readonly kind: 'HandlerFailed' }
+  | Rec & { readonly kind: 'PrerequisiteFailed'; readonly name: string }
+  | Rec & { readonly kind: 'NoTaker' }
+
+/** An operator's command that only the owner can execute. (spec/ticket/messages.mu:25) */
+export type Command = 'ToRevoke' | 'ToRelease'
+
+/**
+ * The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
+ * (spec/ticket/messages.mu:27)
+ */
+export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
+
+/** Asks a member for its view of the ticket. (spec/ticket/messages.mu:30) */
+export type AskStatus = Rec & { readonly kind: 'AskStatus' }
+
+/**
+ * The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
+ * lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that `inquires` sends it for such a
+ * ticket. (spec/ticket/messages.mu:34)
+ */
+export type MyIndex = Rec & {
+  readonly kind: 'MyIndex'
+  readonly leader: NodeId | null
+  readonly term: number
+  readonly validFor: number
+  readonly vacant: boolean
+  readonly lastOwned: number | null
+}
+
+/**
+ * `lastOwned` is the sender's variable of that name. Only members of a registry send it.
+ * (spec/ticket/messages.mu:36)
+ */
+export type RequestVote = Rec & {
+  readonly kind: 'RequestVote'
+  readonly term: number
+  readonly reason: Reason
+  readonly lastOwned: number | null
+}
+
+/**
+ * A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
+ * (spec/ticket/messages.mu:38)
+ */
+export type VoteFor = Rec & {
+  readonly kind: 'VoteFor'
+  readonly leader: NodeId | null
+  readonly term: number
+  readonly offer: Offer | null
+}
+
+/**
+ * The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
+ * (spec/ticket/messages.mu:40)
+ */
+export type Heartbeat = Rec & {
+  readonly kind: 'Heartbeat'
+  readonly term: number
+  readonly validFor: number
+  readonly round: number
+}
+
+/** The owner announces the lease that a majority has acknowledged. (spec/ticket/messages.mu:42) */
+export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
+
+/**
+ * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
+ * (spec/ticket/messages.mu:44)
+ */
+export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number; readonly drained: boolean }
+
+/**
+ * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
+ * (spec/ticket/messages.mu:46)
+ */
+export type Ack = Rec & {
+  readonly kind: 'Ack'
+  readonly request: Request
+  readonly leader: NodeId | null
+  readonly term: number
+  readonly round: number
+  readonly blank: boolean
+  readonly offer: Offer | null
+}
+
+/** spec/ticket/messages.mu:47 */
+export type Rejected = Rec & {
+  readonly kind: 'Rejected'
+  readonly result: Refusal
+  readonly leader: NodeId | null
+  readonly term: number
+  readonly validFor: number
+}
+
+/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket/messages.mu:49) */
+export type Forward = Rec & { readonly kind: 'Forward'; readonly command: Command; readonly term: number }
+
+/** spec/ticket/messages.mu:50 */
+export type Forwarded = Rec & { readonly kind: 'Forwarded'; readonly command: Command; readonly progress: Progress }
+
+/**
+ * An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it.
+ * (spec/ticket/messages.mu:53)
+ */
+export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
+
+/** spec/ticket/messages.mu:54 */
+export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
+
+/** Stop the resources, and let another site take over. (spec/ticket/messages.mu:56) */
+export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
+
+/** spec/ticket/messages.mu:57 */
+export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
+
+/** spec/ticket/messages.mu:58 */
+export type Declined = Rec & { readonly kind: 'Declined'; readonly obstacle: Obstacle }
+
+/**
+ * A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
+ * (spec/ticket/messages.mu:60)
+ */
+export type RevokeCompleted = Rec & { readonly kind: 'RevokeCompleted' }
+
+/** spec/ticket/messages.mu:61 */
+export type HandedOver = Rec & { readonly kind: 'HandedOver' }
+
+/** The member is asked to exit, and does so after `MayExit`. (spec/ticket/messages.mu:63) */
+export type ShutDown = Rec & { readonly kind: 'ShutDown' }
+
+/** spec/ticket/messages.mu:64 */
+export type MayExit = Rec & { readonly kind: 'MayExit' }
+
+/**
+ * Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation.
+ * (spec/ticket/messages.mu:66)
+ */
+export type WriteTicket = Rec & {
+  readonly kind: 'WriteTicket'
+  readonly granted: boolean
+  readonly owner: NodeId | null
+  readonly term: number
+  readonly validFor: number
+  readonly awaited: boolean
+}
+
+/**
+ * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
+ * (spec/ticket/messages.mu:68)
+ */
+export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
+
+/** The answer to the latest revocation or `DrainTicket`. (spec/ticket/messages.mu:70) */
+export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
+
+/**
+ * Every node of the site has been shut down for the length of a lease, and no resource is active there.
+ * (spec/ticket/messages.mu:72)
+ */
+export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
+
+/**
+ * At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
+ * (spec/ticket/messages.mu:74)
+ */
+export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
+
+/**
+ * Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
+ * the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
+ * (spec/ticket/messages.mu:77)
+ */
+export type Resume = Rec & {
+  readonly kind: 'Resume'
+  readonly term: number
+  readonly revoked: boolean
+  readonly revoking: boolean
+  readonly validFor: number
+  readonly inUse: boolean
+}
+
+/** spec/ticket/messages.mu:78 */
+export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
+
+/**
+ * From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
+ * not `principal`, another partition may act for this site. `obstacle` is shown to operators.
+ * (spec/ticket/messages.mu:82)
+ */
+export type Standing = Rec & {
+  readonly kind: 'Standing'
+  readonly offer: Offer | null
+  readonly value: number
+  readonly willing: boolean
+  readonly principal: boolean
+  readonly obstacle: Obstacle | null
+}
+
+/**
+ * Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant.
+ * (spec/ticket/messages.mu:90)
+ */
+export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
+
+/**
+ * The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
+ * (spec/ticket/messages.mu:92)
+ */
+export type Consulted = Rec & {
+  readonly kind: 'Consulted'
+  readonly obstacle: Obstacle | null
+  readonly available: boolean
+}
+
+/**
+ * The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`.
+ * (spec/ticket/messages.mu:94)
+ */
+export type Renewing = Rec & { readonly kind: 'Renewing' }
+
+/** Asks `Forwarder` to deliver a command to the owner, which is one of `owners`. (spec/ticket/messages.mu:96) */
+export type Delegate = Rec & {
+  readonly kind: 'Delegate'
+  readonly command: Command
+  readonly owners: SortedSet<NodeId>
+  readonly term: number
+}
+
+export const ReasonShape: EnumShape = {
+  kind: 'enum',
+  name: 'Reason',
+  cases: [
+    { name: 'Admin', fields: [] },
+    { name: 'TicketLost', fields: [] },
+    { name: 'Reacquire', fields: [] },
+    { name: 'StepDown', fields: [] },
+  ],
+}
+
+export const RequestShape: EnumShape = {
+  kind: 'enum',
+  name: 'Request',
+  cases: [{ name: 'OfHeartbeat', fields: [] }, { name: 'OfUpdate', fields: [] }, { name: 'OfRevoke', fields: [] }],
+}
+
+export const RefusalShape: EnumShape = {
+  kind: 'enum',
+  name: 'Refusal',
+  cases: [
+    { name: 'TermOutdated', fields: [] },
+    { name: 'TermStillValid', fields: [] },
+    { name: 'YouOutdated', fields: [] },
+  ],
+}
+
+export const KeepingShape: EnumShape = {
+  kind: 'enum',
+  name: 'Keeping',
+  cases: [{ name: 'Booth', fields: [] }, { name: 'Registry', fields: [] }],
+}
+
+export const ResultShape: EnumShape = {
+  kind: 'enum',
+  name: 'Result',
+  cases: [
+    { name: 'Success', fields: [] },
+    { name: 'More', fields: [] },
+    { name: 'Pending', fields: [] },
+    { name: 'Overgrant', fields: [] },
+    { name: 'Idle', fields: [] },
+    { name: 'Redirect', fields: [{ name: 'owner', shape: { kind: 'node' } }] },
+    { name: 'NoSite', fields: [] },
+    { name: 'Revoking', fields: [] },
+  ],
+}
+
+export const SiteStatusShape: EnumShape = {
+  kind: 'enum',
+  name: 'SiteStatus',
+  cases: [
+    { name: 'AllStopped', fields: [] },
+    { name: 'Unobserved', fields: [] },
+    { name: 'NodeShutDown', fields: [] },
+    { name: 'LeftRunning', fields: [] },
+  ],
+}
+
+export const ObstacleShape: EnumShape = {
+  kind: 'enum',
+  name: 'Obstacle',
+  cases: [
+    { name: 'NoBid', fields: [] },
+    { name: 'NoQuorum', fields: [] },
+    { name: 'HandlerFailed', fields: [] },
+    { name: 'PrerequisiteFailed', fields: [{ name: 'name', shape: { kind: 'text' } }] },
+    { name: 'NoTaker', fields: [] },
+  ],
+}
+
+export const CommandShape: EnumShape = {
+  kind: 'enum',
+  name: 'Command',
+  cases: [{ name: 'ToRevoke', fields: [] }, { name: 'ToRelease', fields: [] }],
+}
+
+export const ProgressShape: EnumShape = {
+  kind: 'enum',
+  name: 'Progress',
+  cases: [
+    { name: 'Accepted', fields: [] },
+    { name: 'Completed', fields: [] },
+    { name: 'NotOwner', fields: [] },
+    { name: 'Unwanted', fields: [] },
+  ],
+}
+
+export const AskStatusShape: RecordShape = { kind: 'record', name: 'AskStatus', tag: true, fields: [] }
+
+export const MyIndexShape: RecordShape = {
+  kind: 'record',
+  name: 'MyIndex',
+  tag: true,
+  fields: [
+    { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'vacant', shape: { kind: 'bool' } },
+    { name: 'lastOwned', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const RequestVoteShape: RecordShape = {
+  kind: 'record',
+  name: 'RequestVote',
+  tag: true,
+  fields: [
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'reason', shape: ReasonShape },
+    { name: 'lastOwned', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const VoteForShape: RecordShape = {
+  kind: 'record',
+  name: 'VoteFor',
+  tag: true,
+  fields: [
+    { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'offer', shape: { kind: 'option', of: OfferShape } },
+  ],
+}
+
+export const HeartbeatShape: RecordShape = {
+  kind: 'record',
+  name: 'Heartbeat',
+  tag: true,
+  fields: [
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'round', shape: { kind: 'int' } },
+  ],
+}
+
+export const UpdateShape: RecordShape = {
+  kind: 'record',
+  name: 'Update',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
+}
+
+export const RevokeShape: RecordShape = {
+  kind: 'record',
+  name: 'Revoke',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'drained', shape: { kind: 'bool' } }],
+}
+
+export const AckShape: RecordShape = {
+  kind: 'record',
+  name: 'Ack',
+  tag: true,
+  fields: [
+    { name: 'request', shape: RequestShape },
+    { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'round', shape: { kind: 'int' } },
+    { name: 'blank', shape: { kind: 'bool' } },
+    { name: 'offer', shape: { kind: 'option', of: OfferShape } },
+  ],
+}
+
+export const RejectedShape: RecordShape = {
+  kind: 'record',
+  name: 'Rejected',
+  tag: true,
+  fields: [
+    { name: 'result', shape: RefusalShape },
+    { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+  ],
+}
+
+export const ForwardShape: RecordShape = {
+  kind: 'record',
+  name: 'Forward',
+  tag: true,
+  fields: [{ name: 'command', shape: CommandShape }, { name: 'term', shape: { kind: 'int' } }],
+}
+
+export const ForwardedShape: RecordShape = {
+  kind: 'record',
+  name: 'Forwarded',
+  tag: true,
+  fields: [{ name: 'command', shape: CommandShape }, { name: 'progress', shape: ProgressShape }],
+}
+
+export const GrantTicketShape: RecordShape = {
+  kind: 'record',
+  name: 'GrantTicket',
+  tag: true,
+  fields: [{ name: 'immediate', shape: { kind: 'bool' } }],
+}
+
+export const RevokeTicketShape: RecordShape = { kind: 'record', name: 'RevokeTicket', tag: true, fields: [] }
+
+export const ReleaseTicketShape: RecordShape = { kind: 'record', name: 'ReleaseTicket', tag: true, fields: [] }
+
+export const AnsweredShape: RecordShape = {
+  kind: 'record',
+  name: 'Answered',
+  tag: true,
+  fields: [{ name: 'result', shape: ResultShape }],
+}
+
+export const DeclinedShape: RecordShape = {
+  kind: 'record',
+  name: 'Declined',
+  tag: true,
+  fields: [{ name: 'obstacle', shape: ObstacleShape }],
+}
+
+export const RevokeCompletedShape: RecordShape = { kind: 'record', name: 'RevokeCompleted', tag: true, fields: [] }
+
+export const HandedOverShape: RecordShape = { kind: 'record', name: 'HandedOver', tag: true, fields: [] }
+
+export const ShutDownShape: RecordShape = { kind: 'record', name: 'ShutDown', tag: true, fields: [] }
+
+export const MayExitShape: RecordShape = { kind: 'record', name: 'MayExit', tag: true, fields: [] }
+
+export const WriteTicketShape: RecordShape = {
+  kind: 'record',
+  name: 'WriteTicket',
+  tag: true,
+  fields: [
+    { name: 'granted', shape: { kind: 'bool' } },
+    { name: 'owner', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'awaited', shape: { kind: 'bool' } },
+  ],
+}
+
+export const DrainTicketShape: RecordShape = {
+  kind: 'record',
+  name: 'DrainTicket',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
+}
+
+export const SiteReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'SiteReported',
+  tag: true,
+  fields: [{ name: 'status', shape: SiteStatusShape }],
+}
+
+export const SiteUnavailableShape: RecordShape = { kind: 'record', name: 'SiteUnavailable', tag: true, fields: [] }
+
+export const GrantFoundShape: RecordShape = {
+  kind: 'record',
+  name: 'GrantFound',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
+}
+
+export const ResumeShape: RecordShape = {
+  kind: 'record',
+  name: 'Resume',
+  tag: true,
+  fields: [
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'revoked', shape: { kind: 'bool' } },
+    { name: 'revoking', shape: { kind: 'bool' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'inUse', shape: { kind: 'bool' } },
+  ],
+}
+
+export const ElectedShape: RecordShape = {
+  kind: 'record',
+  name: 'Elected',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'voters', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const StandingShape: RecordShape = {
+  kind: 'record',
+  name: 'Standing',
+  tag: true,
+  fields: [
+    { name: 'offer', shape: { kind: 'option', of: OfferShape } },
+    { name: 'value', shape: { kind: 'int' } },
+    { name: 'willing', shape: { kind: 'bool' } },
+    { name: 'principal', shape: { kind: 'bool' } },
+    { name: 'obstacle', shape: { kind: 'option', of: ObstacleShape } },
+  ],
+}
+
+export const ConsultShape: RecordShape = {
+  kind: 'record',
+  name: 'Consult',
+  tag: true,
+  fields: [{ name: 'byOperator', shape: { kind: 'bool' } }],
+}
+
+export const ConsultedShape: RecordShape = {
+  kind: 'record',
+  name: 'Consulted',
+  tag: true,
+  fields: [
+    { name: 'obstacle', shape: { kind: 'option', of: ObstacleShape } },
+    { name: 'available', shape: { kind: 'bool' } },
+  ],
+}
+
+export const RenewingShape: RecordShape = { kind: 'record', name: 'Renewing', tag: true, fields: [] }
+
+export const DelegateShape: RecordShape = {
+  kind: 'record',
+  name: 'Delegate',
+  tag: true,
+  fields: [
+    { name: 'command', shape: CommandShape },
+    { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+  ],
+}
