@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '7e508ecac009032a71c9c7f77c6b441fcd1b26aee9d3215eb7535229b30b42f2',
+  hash: '63094042adc8e8170897393723ca1763204b2601248cad5c462dc1bf51312e9b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

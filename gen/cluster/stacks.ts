@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'dad031550b77767db69ffdc841b97d95b5689ae592cbeae27c07c143cd152f7c',
+  hash: '3f1324abb875cf0a1ec2978508bfc7ded27a2907eb3a157bd1b0e7156ba0c60f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,7 +5,7 @@ import { emptySet, get, has, keysOf, size, subset, without } from '../../src/cor
 import { partialOps } from '../../src/core/partial.ts'
 import { type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 import { type Known, parentOf } from '../satellite/messages.ts'
-import { type Room, withRoom } from '../satellite/placement.ts'
+import { type Room, withFreeCapacity } from '../satellite/placement.ts'
 import type { Steering } from '../satellite/satellite.ts'
 
 /** Validates an operator's commands for satellites. */
@@ -17,7 +17,7 @@ const { valueAt } = partialOps(file)
  * The reason to refuse a command, if any. `present` lists the parents on this ring, including those without capacity.
  * (spec/satellite/command-checks.mu:8)
  */
-export function objection(
+export function refusalOf(
   command: Steering,
   known: SortedMap<NodeId, Known>,
   loads: Room,
@@ -32,13 +32,13 @@ export function objection(
   }
   if (command.kind === 'MoveSatellite') {
     const { satellite: s2 } = command
-    if (valueAt(known, s2, '11:35').whose.kind !== 'Held') {
+    if (valueAt(known, s2, '17:35').whose.kind !== 'Held') {
       return 'the satellite has no parent now'
     }
   }
   if (command.kind === 'MoveSatellite') {
     const { satellite: s3, parent: p } = command
-    if (parentOf(valueAt(known, s3, '12:40').whose) === p) {
+    if (parentOf(valueAt(known, s3, '18:40').whose) === p) {
       return null
     }
   }
@@ -56,7 +56,7 @@ export function objection(
   }
   if (command.kind === 'MoveSatellite') {
     const { parent: p4 } = command
-    if (size(withRoom(loads, setOf<NodeId>([p4]))) === 0) {
+    if (size(withFreeCapacity(loads, setOf<NodeId>([p4]))) === 0) {
       return 'that parent is full'
     }
   }

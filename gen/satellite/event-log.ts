@@ -5,7 +5,7 @@ import { alter, dropKeys, emptyMap, emptySet, get, has, only, put, size, union, 
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Place, PlaceShape, earlier } from '../satellite/satellite.ts'
+import { type Place, PlaceShape, precedes } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -49,7 +49,7 @@ export type News =
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
   }
 
-/** An event with its sequence number. (spec/satellite/event-log.mu:19) */
+/** An event with its sequence number. (spec/satellite/event-log.mu:25) */
 export type Entry = Rec & { readonly place: Place; readonly news: News }
 
 export const DirectoryShape: RecordShape = {
@@ -103,28 +103,28 @@ export const EntryShape: RecordShape = {
   fields: [{ name: 'place', shape: PlaceShape }, { name: 'news', shape: NewsShape }],
 }
 
-/** spec/satellite/event-log.mu:21 */
+/** spec/satellite/event-log.mu:27 */
 export function groupsOf(processes: SortedSet<GroupPid>): SortedSet<string> {
   return setOf<string>(processes.items.map(p => p.group))
 }
 
-/** spec/satellite/event-log.mu:22 */
-export function ownIn(directory: Directory, node: NodeId): SortedSet<GroupPid> {
+/** spec/satellite/event-log.mu:28 */
+export function processesOf(directory: Directory, node: NodeId): SortedSet<GroupPid> {
   return get(directory.byNode, node) ?? emptySet<GroupPid>()
 }
 
-/** spec/satellite/event-log.mu:23 */
+/** spec/satellite/event-log.mu:29 */
 export function nodesIn(directory: Directory, group: string): SortedSet<NodeId> {
   return get(directory.byGroup, group) ?? emptySet<NodeId>()
 }
 
-/** Replaces a node's processes. (spec/satellite/event-log.mu:26) */
-export function withOwn(directory: Directory, node: NodeId, processes: SortedSet<GroupPid>): Directory {
-  if (same(processes, ownIn(directory, node))) {
+/** Replaces a node's processes. (spec/satellite/event-log.mu:32) */
+export function withProcesses(directory: Directory, node: NodeId, processes: SortedSet<GroupPid>): Directory {
+  if (same(processes, processesOf(directory, node))) {
     return directory
   }
   let result: Directory = directory
-  for (const group of without(groupsOf(ownIn(directory, node)), groupsOf(processes)).items) {
+  for (const group of without(groupsOf(processesOf(directory, node)), groupsOf(processes)).items) {
     const rest = without(nodesIn(directory, group), setOf<NodeId>([node]))
     if (size(rest) === 0) {
       result = alter(result, { byGroup: dropKeys(result.byGroup, setOf<string>([group])) })
@@ -145,20 +145,20 @@ export function withOwn(directory: Directory, node: NodeId, processes: SortedSet
   return result
 }
 
-/** The membership of these groups. (spec/satellite/event-log.mu:43) */
+/** The membership of these groups. (spec/satellite/event-log.mu:53) */
 export function processesIn(directory: Directory, groups: SortedSet<string>): SortedMap<NodeId, SortedSet<GroupPid>> {
   let nodes: SortedSet<NodeId> = emptySet<NodeId>()
   for (const group of groups.items) {
     nodes = union(nodes, nodesIn(directory, group))
   }
   return mapOf<NodeId, SortedSet<GroupPid>>(
-    nodes.items.map(n => [n, within_(valueAt(directory.byNode, n, '46:22'), groups)] as const),
+    nodes.items.map(n => [n, within_(valueAt(directory.byNode, n, '56:22'), groups)] as const),
   )
 }
 
 /**
  * The processes that are in these groups. Usually that is all of them, and returning `processes` itself lets logged snapshots share the
- * set. (spec/satellite/event-log.mu:51)
+ * set. (spec/satellite/event-log.mu:61)
  */
 export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
   return processes.items.every(p => has(groups, p.group)) ? processes : only(processes, p2 => has(groups, p2.group))
@@ -166,7 +166,7 @@ export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string
 
 /**
  * Partitions satellites by their sets of groups, so that each distinct `GroupSnapshot` is built and encoded once.
- * (spec/satellite/event-log.mu:55)
+ * (spec/satellite/event-log.mu:65)
  */
 export function byGroups(
   directory: Directory,
@@ -174,13 +174,13 @@ export function byGroups(
 ): SortedMap<SortedSet<string>, SortedSet<NodeId>> {
   let partition: SortedMap<SortedSet<string>, SortedSet<NodeId>> = emptyMap<SortedSet<string>, SortedSet<NodeId>>()
   for (const s of satellites.items) {
-    const groups = groupsOf(ownIn(directory, s))
+    const groups = groupsOf(processesOf(directory, s))
     partition = put(partition, groups, union(get(partition, groups) ?? emptySet<NodeId>(), setOf<NodeId>([s])))
   }
   return partition
 }
 
-/** spec/satellite/event-log.mu:64 */
+/** spec/satellite/event-log.mu:74 */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'ProcJoin') {
     const { group } = payload
@@ -203,13 +203,13 @@ export function groupOf(payload: Payload): string | null {
 
 /**
  * Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
- * (spec/satellite/event-log.mu:73)
+ * (spec/satellite/event-log.mu:83)
  */
-export function carried(payload: Payload): boolean {
+export function isRelayed(payload: Payload): boolean {
   return groupOf(payload) !== null || payload.kind === 'Note'
 }
 
-/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/event-log.mu:76) */
+/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/event-log.mu:86) */
 export function weightOf(event: News): number {
   if (event.kind === 'Said' && event.payload.kind === 'GroupMcast') {
     const bytes = event.payload.size
@@ -222,23 +222,23 @@ export function weightOf(event: News): number {
   return 0
 }
 
-/** The number of entries up to and including `sequence`, by binary search. (spec/satellite/event-log.mu:83) */
+/** The number of entries up to and including `sequence`, by binary search. (spec/satellite/event-log.mu:93) */
 export function countUpTo(entries: List<Entry>, sequence: Place): number {
   let low: number = 0
   let high: number = size(entries)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '86:3')
-    const middle = div(int(low + high, '87:19'), 2, '87:18')
-    if (earlier(sequence, itemAt(entries, middle, '88:26').place)) {
+    round(turn, 64, '96:3')
+    const middle = div(int(low + high, '97:19'), 2, '97:18')
+    if (precedes(sequence, itemAt(entries, middle, '98:27').place)) {
       high = middle
     } else {
-      low = int(middle + 1, '88:82')
+      low = int(middle + 1, '98:86')
     }
   }
   return low
 }
 
-/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:94) */
+/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:104) */
 export function isFor(event: News, satellite: NodeId): boolean {
   if (event.kind === 'Said') {
     const { audience } = event

@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/satellite/messages.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, drop, emptySet, has, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
+import { alter, drop, emptyMap, emptySet, has, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same } from '../../src/core/value.ts'
@@ -14,7 +14,7 @@ import {
   SayingShape,
   type Steering,
   SteeringShape,
-  earlier,
+  precedes,
 } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Ring, RingShape } from '../totem/types.ts'
 
@@ -45,7 +45,7 @@ export type Whose =
  * - `deliveredUpTo`: the number of its last delivered message in this incarnation.
  * - `processes`: its processes that are in groups.
  * - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
- * (spec/satellite/messages.mu:18)
+ * (spec/satellite/messages.mu:22)
  */
 export type Known = Rec & {
   readonly whose: Whose
@@ -57,7 +57,7 @@ export type Known = Rec & {
   readonly born: Place | null
 }
 
-/** The replicated state, or one part of it during a transfer. (spec/satellite/messages.mu:25) */
+/** The replicated state, or one part of it during a transfer. (spec/satellite/messages.mu:37) */
 export type Knowledge = Rec & {
   readonly known: SortedMap<NodeId, Known>
   readonly prefers: SortedMap<NodeId, List<NodeId>>
@@ -71,7 +71,7 @@ export type Knowledge = Rec & {
  * - `lastEventAt`: the sequence number of the latest event that it logged or missed.
  * - `openSessions`: the satellites with which it has an open session.
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
- * - `ringOffset`: the offset that it adds to ring sequence numbers. (spec/satellite/messages.mu:34)
+ * - `ringOffset`: the offset that it adds to ring sequence numbers. (spec/satellite/messages.mu:50)
  */
 export type Stance = Rec & {
   readonly quorate: boolean
@@ -84,7 +84,7 @@ export type Stance = Rec & {
   readonly lead: number
 }
 
-/** The report of a parent that uses the earlier protocol. (spec/satellite/messages.mu:54) */
+/** The report of a parent that uses the earlier protocol. (spec/satellite/messages.mu:70) */
 export type Report = Rec & {
   readonly quorate: boolean
   readonly at: Place
@@ -95,7 +95,7 @@ export type Report = Rec & {
 
 /**
  * A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
- * describe. (spec/satellite/messages.mu:57)
+ * describe. (spec/satellite/messages.mu:79)
  */
 export type Reported = Rec & {
   readonly whose: Whose
@@ -108,7 +108,7 @@ export type Reported = Rec & {
 
 /**
  * The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
- * (spec/satellite/messages.mu:60)
+ * (spec/satellite/messages.mu:89)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -117,7 +117,7 @@ export type Arrival = Rec & {
   readonly debt: Debt | null
 }
 
-/** The messages between parents. (spec/satellite/messages.mu:63) */
+/** The messages between parents. (spec/satellite/messages.mu:97) */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
@@ -141,11 +141,22 @@ export type Word =
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
   | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
 
-/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:96) */
+/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:130) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:98) */
+/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:132) */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
+
+/**
+ * A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
+ * then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. (spec/satellite/messages.mu:182)
+ */
+export type Session = Rec & {
+  readonly bond: Place
+  readonly life: number
+  readonly last: Place | null
+  readonly debt: Debt | null
+}
 
 export const WhoseShape: EnumShape = {
   kind: 'enum',
@@ -325,6 +336,19 @@ export const ToldShape: RecordShape = {
   fields: [{ name: 'word', shape: WordShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
+export const SessionShape: RecordShape = {
+  kind: 'record',
+  name: 'Session',
+  tag: false,
+  fields: [
+    { name: 'bond', shape: PlaceShape },
+    { name: 'life', shape: { kind: 'int' } },
+    { name: 'last', shape: { kind: 'option', of: PlaceShape } },
+    { name: 'debt', shape: { kind: 'option', of: DebtShape } },
+  ],
+}
+
+const Knowledge$ = maker<Knowledge>('known', 'prefers', 'drained')
 const Nobodys$ = maker<Whose>('kind')
 const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 
@@ -335,27 +359,41 @@ const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'bo
 export const uncounted: number = -1
 
 /** The limit on satellites in one `TablePart` or `AddSatellites`, which must fit into a message of the ring. */
-export const perWord: number = 250
+export const satellitesPerMessage: number = 250
+
+/**
+ * The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous ring
+ * is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages, so
+ * until all have reported, their counts may differ: indices are negative, and each `SequenceNumber` names its `part`.
+ */
+export const unsynchronised: number = -1000000000
+
+/** A table without satellites. */
+export const emptyTable: Knowledge = Knowledge$({
+  known: emptyMap<NodeId, Known>(),
+  prefers: emptyMap<NodeId, List<NodeId>>(),
+  drained: emptySet<NodeId>(),
+})
 
 /**
  * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
  * releases ignore that id, whereas they could not decode a report with an additional field.
- * (spec/satellite/messages.mu:47)
+ * (spec/satellite/messages.mu:63)
  */
-export function knowsLastResort(parent: NodeId, summary: Stance): boolean {
+export function supportsLastResort(parent: NodeId, summary: Stance): boolean {
   return has(summary.keeps, parent)
 }
 
 /**
  * A report's `at` without the ring offset, which one side of a partition may have raised on its own.
- * (spec/satellite/messages.mu:50)
+ * (spec/satellite/messages.mu:66)
  */
-export function onRing(summary: Stance): Place {
-  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '51:55') }) })
+export function withoutOffset(summary: Stance): Place {
+  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '67:55') }) })
 }
 
-/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:101) */
-export function unknown_(): Known {
+/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:135) */
+export function newEntry(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
     tried: emptySet<NodeId>(),
@@ -369,7 +407,7 @@ export function unknown_(): Known {
 
 /**
  * The parent to which a satellite is assigned, or which has claimed or holds it.
- * (spec/satellite/messages.mu:104)
+ * (spec/satellite/messages.mu:147)
  */
 export function parentOf(owner: Whose): NodeId | null {
   if (owner.kind === 'Nobodys') return null
@@ -387,13 +425,14 @@ export function parentOf(owner: Whose): NodeId | null {
 
 /**
  * The parent with the latest state: by `at`, then by `lastEventAt`. Ties go to the lowest id, so that all choose the same table even if
- * the tied parents have diverged. (spec/satellite/messages.mu:113)
+ * the tied parents have diverged. (spec/satellite/messages.mu:156)
  */
-export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
-  let best: NodeId = min(keysOf(reports), '114:14')
+export function mostRecentParent(reports: SortedMap<NodeId, Stance>): NodeId {
+  let best: NodeId = min(keysOf(reports), '157:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '116:16')
-    if (earlier(onRing(ours), onRing(theirs)) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard)) {
+    const ours = valueAt(reports, best, '159:16')
+    if (precedes(withoutOffset(ours), withoutOffset(theirs)) ||
+      same(ours.at, theirs.at) && precedes(ours.heard, theirs.heard)) {
       best = n
     }
   }
@@ -402,13 +441,13 @@ export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
 
 /**
  * Splits a set into parts of at most `satellitesPerMessage`. The empty set gives one empty part.
- * (spec/satellite/messages.mu:128)
+ * (spec/satellite/messages.mu:172)
  */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), perWord, '130:71'), '130:65').items.map(
-      i => toSet(take(drop(all, int(i * perWord, '130:32')), perWord))
+    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '176:20'), '176:14').items.map(
+      i => toSet(take(drop(all, int(i * satellitesPerMessage, '175:26')), satellitesPerMessage))
     ),
   )
 }

@@ -31,29 +31,29 @@ export const unlimited: number = 1000000
  * A parent's utilisation with `more` further satellites, in millionths of its capacity.
  * (spec/satellite/placement.mu:10)
  */
-export function share(loads: Room, parent: NodeId, more: number): number {
+export function utilisation(loads: Room, parent: NodeId, more: number): number {
   return div(
-    int(int(valueAt(loads.load, parent, '10:56') + more, '10:56') * unlimited, '10:55'),
-    valueAt(loads.capacity, parent, '10:99'),
-    '10:55',
+    int(int(valueAt(loads.load, parent, '11:4') + more, '11:4') * unlimited, '11:3'),
+    valueAt(loads.capacity, parent, '11:47'),
+    '11:3',
   )
 }
 
-/** The parents that have free capacity. (spec/satellite/placement.mu:13) */
-export function withRoom(loads: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
-  return only(among2, p => valueAt(loads.load, p, '13:82') < valueAt(loads.capacity, p, '13:98'))
+/** The parents that have free capacity. (spec/satellite/placement.mu:14) */
+export function withFreeCapacity(loads: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
+  return only(among2, p => valueAt(loads.load, p, '15:28') < valueAt(loads.capacity, p, '15:44'))
 }
 
 /**
  * Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
- * (spec/satellite/placement.mu:16)
+ * (spec/satellite/placement.mu:18)
  */
-export function choice(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
-  const free = withRoom(loads, among2)
+export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
+  const free = withFreeCapacity(loads, among2)
   return first(
     concat(
       new List<NodeId>(prefers.items.filter(p => has(free, p))),
-      new List<NodeId>(sortBy(free.items, p2 => [share(loads, p2, 1)])),
+      new List<NodeId>(sortBy(free.items, p2 => [utilisation(loads, p2, 1)])),
     ),
   )
 }
@@ -61,16 +61,21 @@ export function choice(loads: Room, among2: SortedSet<NodeId>, prefers: List<Nod
 /**
  * The parent to which a satellite should move from `holder`, if any. It moves if `holder` is not eligible or is over capacity, or if a
  * more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
- * (spec/satellite/placement.mu:23)
+ * (spec/satellite/placement.mu:25)
  */
-export function better(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>, holder: NodeId): NodeId | null {
+export function betterParent(
+  loads: Room,
+  among2: SortedSet<NodeId>,
+  prefers: List<NodeId>,
+  holder: NodeId,
+): NodeId | null {
   const others = without(among2, setOf<NodeId>([holder]))
-  const p = choice(loads, others, prefers)
+  const p = chooseParent(loads, others, prefers)
   if (p === null) {
     return null
   }
   if (p !== null) {
-    if (!has(among2, holder) || valueAt(loads.load, holder, '27:42') > valueAt(loads.capacity, holder, '27:63')) {
+    if (!has(among2, holder) || valueAt(loads.load, holder, '29:42') > valueAt(loads.capacity, holder, '29:63')) {
       return p
     }
   }
@@ -80,7 +85,7 @@ export function better(loads: Room, among2: SortedSet<NodeId>, prefers: List<Nod
     }
   }
   if (p !== null) {
-    if (!has(toSet(prefers), holder) && share(loads, p, 1) < share(loads, holder, 0)) {
+    if (!has(toSet(prefers), holder) && utilisation(loads, p, 1) < utilisation(loads, holder, 0)) {
       return p
     }
   }

@@ -100,19 +100,19 @@ export type Debt = Rec & { readonly born: Place; readonly settled: number; reado
 
 /**
  * The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
- * restarted since. Receivers recognise the duplicate by this id. (spec/satellite/satellite.mu:45)
+ * restarted since. Receivers recognise the duplicate by this id. (spec/satellite/satellite.mu:49)
  */
 export type Stamp = Rec & { readonly born: Place; readonly number: number }
 
 /**
  * From a parent: it has claimed the satellite. `epoch` is the sequence number of the claim, and identifies the session.
- * (spec/satellite/satellite.mu:50)
+ * (spec/satellite/satellite.mu:54)
  */
 export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
 
 /**
  * To the parent: the satellite accepts the epoch. `incarnation` is its incarnation number, `last` is the sequence number up to which it
- * has received everything, and `processes` lists its processes. (spec/satellite/satellite.mu:53)
+ * has received everything, and `processes` lists its processes. (spec/satellite/satellite.mu:57)
  */
 export type Welcome = Rec & {
   readonly kind: 'Welcome'
@@ -122,12 +122,12 @@ export type Welcome = Rec & {
   readonly own: SortedSet<GroupPid>
 }
 
-/** To a parent: its epoch is refused or superseded. (spec/satellite/satellite.mu:55) */
+/** To a parent: its epoch is refused or superseded. (spec/satellite/satellite.mu:64) */
 export type Taken = Rec & { readonly kind: 'Taken'; readonly bond: Place }
 
 /**
  * From the parent: a delivered message. `number` is the `NumberedMessage`'s number if a satellite sent it, and otherwise 0.
- * (spec/satellite/satellite.mu:57)
+ * (spec/satellite/satellite.mu:66)
  */
 export type Down = Rec & {
   readonly kind: 'Down'
@@ -140,7 +140,7 @@ export type Down = Rec & {
 /**
  * From the parent: a snapshot of the ring and of the satellite's groups at `sequence`. The satellite's own messages up to number
  * `deliveredUpTo` have been delivered. `gap`: the satellite has missed events before `sequence`.
- * (spec/satellite/satellite.mu:60)
+ * (spec/satellite/satellite.mu:69)
  */
 export type Roster = Rec & {
   readonly kind: 'Roster'
@@ -154,31 +154,31 @@ export type Roster = Rec & {
 
 /**
  * From the parent: there are no further events for the satellite up to `sequence`.
- * (spec/satellite/satellite.mu:62)
+ * (spec/satellite/satellite.mu:78)
  */
 export type Mark = Rec & { readonly kind: 'Mark'; readonly place: Place }
 
 /**
  * From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
- * (spec/satellite/satellite.mu:64)
+ * (spec/satellite/satellite.mu:80)
  */
 export type Release = Rec & { readonly kind: 'Release' }
 
-/** To the parent: a message to multicast. (spec/satellite/satellite.mu:66) */
+/** To the parent: a message to multicast. (spec/satellite/satellite.mu:82) */
 export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
 
 /**
  * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
- * (spec/satellite/satellite.mu:68)
+ * (spec/satellite/satellite.mu:84)
  */
 export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
 
-/** To the parent: the satellite is shutting down. (spec/satellite/satellite.mu:70) */
+/** To the parent: the satellite is shutting down. (spec/satellite/satellite.mu:86) */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
 /**
  * From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
- * (spec/satellite/satellite.mu:72)
+ * (spec/satellite/satellite.mu:88)
  */
 export type Relayed = Rec & {
   readonly kind: 'Relayed'
@@ -190,88 +190,88 @@ export type Relayed = Rec & {
 
 /**
  * To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
- * (spec/satellite/satellite.mu:74)
+ * (spec/satellite/satellite.mu:90)
  */
 export type Ahead = Rec & { readonly kind: 'Ahead'; readonly bond: Place; readonly reached: Place }
 
 /**
  * At either end: the connection to `peer` broke, or could not be established.
- * (spec/satellite/satellite.mu:77)
+ * (spec/satellite/satellite.mu:93)
  */
 export type Lost = Rec & { readonly kind: 'Lost'; readonly peer: NodeId }
 
-/** The satellite has accepted a parent. (spec/satellite/satellite.mu:82) */
+/** The satellite has accepted a parent. (spec/satellite/satellite.mu:98) */
 export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeId; readonly bond: Place }
 
 /**
  * The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition.
- * (spec/satellite/satellite.mu:84)
+ * (spec/satellite/satellite.mu:100)
  */
 export type Detached = Rec & { readonly kind: 'Detached' }
 
 /**
  * The quorum state for local clients. It needs no message of its own, since only a quorate parent claims a satellite or sends it a
- * ring. (spec/satellite/satellite.mu:87)
+ * ring. (spec/satellite/satellite.mu:103)
  */
 export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
 
-/** The satellite has received all its events up to this sequence number. (spec/satellite/satellite.mu:89) */
+/** The satellite has received all its events up to this sequence number. (spec/satellite/satellite.mu:105) */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
 
 /**
  * The events between the last delivery and this sequence number are permanently lost to this satellite.
- * (spec/satellite/satellite.mu:91)
+ * (spec/satellite/satellite.mu:107)
  */
 export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
-/** From the runtime: the daemon is about to stop. (spec/satellite/satellite.mu:93) */
+/** From the runtime: the daemon is about to stop. (spec/satellite/satellite.mu:109) */
 export type LeaveParent = Rec & { readonly kind: 'LeaveParent' }
 
-/** The answer to `LeaveParent`: the ring has been informed, or cannot be. (spec/satellite/satellite.mu:95) */
+/** The answer to `LeaveParent`: the ring has been informed, or cannot be. (spec/satellite/satellite.mu:111) */
 export type ParentLeft = Rec & { readonly kind: 'ParentLeft' }
 
-/** On all parents: the satellite is now held by `parent`. (spec/satellite/satellite.mu:100) */
+/** On all parents: the satellite is now held by `parent`. (spec/satellite/satellite.mu:116) */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** On all parents: the satellite's connection to its parent has broken. (spec/satellite/satellite.mu:102) */
+/** On all parents: the satellite's connection to its parent has broken. (spec/satellite/satellite.mu:118) */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
 /**
  * On all parents: no parent can reach the satellite or has capacity for it. Its processes leave their groups.
- * (spec/satellite/satellite.mu:104)
+ * (spec/satellite/satellite.mu:120)
  */
 export type SatelliteLost = Rec & { readonly kind: 'SatelliteLost'; readonly satellite: NodeId }
 
 /**
  * On all parents: the satellite has shut down. Its processes have left their groups.
- * (spec/satellite/satellite.mu:106)
+ * (spec/satellite/satellite.mu:122)
  */
 export type SatelliteLeft = Rec & { readonly kind: 'SatelliteLeft'; readonly satellite: NodeId }
 
 /**
  * On the satellite's own parent: their session has opened. `Unlinked` reports its end.
- * (spec/satellite/satellite.mu:108)
+ * (spec/satellite/satellite.mu:124)
  */
 export type Linked = Rec & { readonly kind: 'Linked'; readonly satellite: NodeId }
 
-/** spec/satellite/satellite.mu:109 */
+/** spec/satellite/satellite.mu:125 */
 export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: NodeId }
 
 /**
  * A ring member has this satellite's node id, so the satellite is not adopted.
- * (spec/satellite/satellite.mu:111)
+ * (spec/satellite/satellite.mu:127)
  */
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
 
 /**
  * This member uses an earlier protocol between parents, and is made to release its satellites.
- * (spec/satellite/satellite.mu:113)
+ * (spec/satellite/satellite.mu:129)
  */
 export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
 /**
  * From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
- * (spec/satellite/satellite.mu:116)
+ * (spec/satellite/satellite.mu:132)
  */
 export type SatellitesReloaded = Rec & {
   readonly kind: 'SatellitesReloaded'
@@ -280,7 +280,7 @@ export type SatellitesReloaded = Rec & {
 
 /**
  * An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
- * (spec/satellite/satellite.mu:118)
+ * (spec/satellite/satellite.mu:134)
  */
 export type Steering =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
@@ -288,7 +288,7 @@ export type Steering =
   | Rec & { readonly kind: 'UndrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'Rebalance' }
 
-/** Submits an operator's command. (spec/satellite/satellite.mu:124) */
+/** Submits an operator's command. (spec/satellite/satellite.mu:140) */
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
   readonly request: number
@@ -297,7 +297,7 @@ export type SteerSatellites = Rec & {
 
 /**
  * The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
- * (spec/satellite/satellite.mu:126)
+ * (spec/satellite/satellite.mu:142)
  */
 export type SatellitesSteered = Rec & {
   readonly kind: 'SatellitesSteered'
@@ -603,8 +603,8 @@ const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Saying$ = maker<Saying>('number', 'payload')
 const Up$ = maker<Up>('kind', 'saying')
 
-/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:129) */
-export function earlier(one: Place, other: Place): boolean {
+/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:145) */
+export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
@@ -612,7 +612,7 @@ export function earlier(one: Place, other: Place): boolean {
 
 /**
  * Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
- * (spec/satellite/satellite.mu:135)
+ * (spec/satellite/satellite.mu:151)
  */
 export function asDelivered(payload: Payload): Payload {
   if (payload.kind === 'GroupFragmentOf') {
@@ -622,8 +622,8 @@ export function asDelivered(payload: Payload): Payload {
   return payload
 }
 
-/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:141) */
-export function changed(processes: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
+/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:157) */
+export function withJoinOrLeave(processes: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
     return union(processes, setOf<GroupPid>([GroupPid$({ group, pid })]))
@@ -635,24 +635,24 @@ export function changed(processes: SortedSet<GroupPid>, payload: Payload): Sorte
   return processes
 }
 
-/** spec/satellite/satellite.mu:147 */
-export function isChange(payload: Payload): boolean {
+/** spec/satellite/satellite.mu:163 */
+export function isJoinOrLeave(payload: Payload): boolean {
   return payload.kind === 'ProcJoin' || payload.kind === 'ProcLeave'
 }
 
 /**
  * Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
- * they may have been undone since. (spec/satellite/satellite.mu:151)
+ * they may have been undone since. (spec/satellite/satellite.mu:167)
  */
-export function isRepeated(previous: Stamp | null, messageId: Stamp, payload: Payload): boolean {
+export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: Payload): boolean {
   if (previous !== null) return same(previous.born, messageId.born) &&
     messageId.number <= previous.number &&
-    !isChange(payload)
+    !isJoinOrLeave(payload)
   return false
 }
 
-/** The id to remember after a delivery. (spec/satellite/satellite.mu:156) */
-export function furthest(previous: Stamp | null, messageId: Stamp): Stamp {
+/** The id to remember after a delivery. (spec/satellite/satellite.mu:172) */
+export function laterId(previous: Stamp | null, messageId: Stamp): Stamp {
   if (previous !== null) {
     if (same(previous.born, messageId.born) && previous.number > messageId.number) {
       return previous
@@ -780,37 +780,37 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/satellite.mu:195 */
+/** spec/satellite/satellite.mu:211 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(9, int(state.life + 1, '195:22'))
+  state.life = x.wrote(9, int(state.life + 1, '211:29'))
 }
 
-/** spec/satellite/satellite.mu:197 */
+/** spec/satellite/satellite.mu:213 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
-  const reached = earlier(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
+  const reached = precedes(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
   const other: NodeId | null = (state.parent === peer ? null : state.parent) as NodeId | null
-  if (x.asked(10, earlier(reached, theirs) && !state.leaving)) {
+  if (x.asked(10, precedes(reached, theirs) && !state.leaving)) {
     if (x.asked(11, other !== null)) {
       x.send(Taken$({ kind: 'Taken', bond: state.bond }), other ?? peer)
     }
     state.bond = x.wrote(12, theirs)
     if (x.asked(13, state.parent === null && same(theirs.ring, state.latest))) {
-      forward(x, true)
+      reportQuorum(x, true)
     }
     state.parent = x.wrote(14, peer)
     x.become(15, 'Bound')
     const acknowledged: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '208:56').number - 1, '208:56')
-    const changes = new List<Saying>(state.owed.items.filter(s => isChange(s.payload)))
+      : int(itemAt(state.owed, 0, '224:58').number - 1, '224:58')
+    const changes = new List<Saying>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
     state.born = x.wrote(16, state.born ?? theirs)
     x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled: acknowledged, changes }) }), peer)
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
     for (const numbered of state.owed.items) {
-      say(x, numbered)
+      sendUpstream(x, numbered)
     }
   } else {
     if (x.asked(17, other === null && !state.leaving)) {
@@ -820,21 +820,21 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite/satellite.mu:221 */
+/** spec/satellite/satellite.mu:239 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(18, state.parent === peer)) return x.refuse(18) // the peer is not the current parent
-  leave(x)
-}
-
-/** spec/satellite/satellite.mu:226 */
-function onLost(x: SatelliteWork, { peer }: Lost): void {
-  const { state } = x
-  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
-  leave(x)
+  detach(x)
 }
 
 /** spec/satellite/satellite.mu:244 */
+function onLost(x: SatelliteWork, { peer }: Lost): void {
+  const { state } = x
+  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
+  detach(x)
+}
+
+/** spec/satellite/satellite.mu:262 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
   if (!x.asked(20, !state.leaving)) return x.refuse(20) // the satellite is already shutting down
@@ -848,12 +848,12 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:255 */
+/** spec/satellite/satellite.mu:273 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite/satellite.mu:263 */
+/** spec/satellite/satellite.mu:281 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -863,11 +863,11 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   } else if (payload.kind === 'KillNode') {
     x.ignore('a satellite may not kill other nodes')
   } else {
-    owe(x, payload)
+    enqueue(x, payload)
   }
 }
 
-/** spec/satellite/satellite.mu:289 */
+/** spec/satellite/satellite.mu:307 */
 function onDown(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, number: number2 }: Down,
@@ -878,12 +878,12 @@ function onDown(
   state.last = x.wrote(23, sequence)
   x.emit(Reached$({ kind: 'Reached', place: sequence }))
   if (x.asked(24, from2 === self)) {
-    settle(x, payload, number2)
+    acknowledge(x, payload, number2)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:296 */
+/** spec/satellite/satellite.mu:314 */
 function onRelayed(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, stamp: messageId }: Relayed,
@@ -894,15 +894,15 @@ function onRelayed(
   state.last = x.wrote(26, sequence)
   x.emit(Reached$({ kind: 'Reached', place: sequence }))
   // the message was delivered before a gap
-  if (!x.asked(27, !isRepeated(get(state.heard, from2), messageId, payload))) return x.refuse(27)
-  state.heard = x.wrote(28, put(state.heard, from2, furthest(get(state.heard, from2), messageId)))
+  if (!x.asked(27, !isDuplicate(get(state.heard, from2), messageId, payload))) return x.refuse(27)
+  state.heard = x.wrote(28, put(state.heard, from2, laterId(get(state.heard, from2), messageId)))
   if (x.asked(29, from2 === self)) {
-    settle(x, payload, messageId.number)
+    acknowledge(x, payload, messageId.number)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:313 */
+/** spec/satellite/satellite.mu:331 */
 function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
@@ -911,7 +911,7 @@ function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void
 
 /**
  * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
- * (spec/satellite/satellite.mu:320)
+ * (spec/satellite/satellite.mu:338)
  */
 function onRoster(
   x: SatelliteWork,
@@ -926,7 +926,7 @@ function onRoster(
   }
   for (const numbered of state.owed.items) {
     if (x.asked(35, numbered.number <= deliveredUpTo)) {
-      settle(x, numbered.payload, numbered.number)
+      acknowledge(x, numbered.payload, numbered.number)
       x.emit(Deliver$({ kind: 'Deliver', payload: numbered.payload, from: self }))
       if (x.asked(36, gap)) {
         x.emit(Missed$({ kind: 'Missed', place: sequence }))
@@ -944,30 +944,30 @@ function onRoster(
     x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: theirs }), from: n }))
   }
   x.emit(Activate$({ kind: 'Activate', service: 2 }))
-  forward(x, true)
+  reportQuorum(x, true)
   if (x.asked(40, fresh2)) {
     x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   }
   for (const numbered2 of state.owed.items) {
-    say(x, numbered2)
+    sendUpstream(x, numbered2)
   }
 }
 
-/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:233) */
-function leave(x: SatelliteWork): void {
+/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:251) */
+function detach(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
   x.become(1, 'Alone')
   x.emit(Detached$({ kind: 'Detached' }))
-  forward(x, false)
+  reportQuorum(x, false)
   if (x.asked(2, has(state.armed, farewell))) {
     x.cancel(farewell)
     x.emit(ParentLeft$({ kind: 'ParentLeft' }))
   }
 }
 
-/** spec/satellite/satellite.mu:257 */
-function forward(x: SatelliteWork, quorate: boolean): void {
+/** spec/satellite/satellite.mu:275 */
+function reportQuorum(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
     kind: 'QuorumForwarded',
@@ -977,21 +977,21 @@ function forward(x: SatelliteWork, quorate: boolean): void {
 
 /**
  * Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
- * (spec/satellite/satellite.mu:274)
+ * (spec/satellite/satellite.mu:292)
  */
-function owe(x: SatelliteWork, payload: Payload): void {
+function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '275:14'))
+  state.count = x.wrote(3, int(state.count + 1, '293:14'))
   const numbered = Saying$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, numbered))
-  say(x, numbered)
+  sendUpstream(x, numbered)
 }
 
 /**
  * Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
- * (spec/satellite/satellite.mu:282)
+ * (spec/satellite/satellite.mu:300)
  */
-function say(x: SatelliteWork, numbered: Saying): void {
+function sendUpstream(x: SatelliteWork, numbered: Saying): void {
   const { state } = x
   if (!x.asked(5, state.parent !== null)) return // the message waits for a parent and its first snapshot
   const p = state.parent
@@ -1003,12 +1003,12 @@ function say(x: SatelliteWork, numbered: Saying): void {
 
 /**
  * Handles one of this satellite's own messages that has been delivered back.
- * (spec/satellite/satellite.mu:308)
+ * (spec/satellite/satellite.mu:326)
  */
-function settle(x: SatelliteWork, payload: Payload, number2: number): void {
+function acknowledge(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
   state.owed = x.wrote(7, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
-  state.own = x.wrote(8, changed(state.own, payload))
+  state.own = x.wrote(8, withJoinOrLeave(state.own, payload))
 }
 
 const settings: Settings<SatelliteConfig> = {
@@ -1018,47 +1018,47 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 234, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 238, column: 8, text: 'armed(farewell)' },
-  /* 3 */ { kind: 'assign', file, line: 275, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 277, column: 5, text: 'owed := append(owed, numbered)', field: 'owed' },
-  /* 5 */ { kind: 'when', file, line: 283, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 6 */ { kind: 'when', file, line: 283, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 7 */ { kind: 'assign', file, line: 309, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 8 */ { kind: 'assign', file, line: 310, column: 5, text: 'own := changed(own, payload)', field: 'own' },
-  /* 9 */ { kind: 'assign', file, line: 195, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 10 */ { kind: 'if', file, line: 200, column: 8, text: 'earlier(reached, theirs) and not leaving' },
-  /* 11 */ { kind: 'if', file, line: 202, column: 10, text: 'other != None' },
-  /* 12 */ { kind: 'assign', file, line: 203, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 13 */ { kind: 'if', file, line: 205, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 14 */ { kind: 'assign', file, line: 206, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 15 */ { kind: 'assign', file, line: 207, column: 7, text: 'become Bound', field: 'phase' },
-  /* 16 */ { kind: 'assign', file, line: 210, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
-  /* 17 */ { kind: 'if', file, line: 216, column: 10, text: 'other == None and not leaving' },
-  /* 18 */ { kind: 'when', file, line: 222, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 19 */ { kind: 'when', file, line: 227, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 20 */ { kind: 'when', file, line: 245, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
-  /* 21 */ { kind: 'assign', file, line: 246, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 22 */ { kind: 'when', file, line: 290, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 23 */ { kind: 'assign', file, line: 291, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 24 */ { kind: 'if', file, line: 293, column: 8, text: 'from == self' },
-  /* 25 */ { kind: 'when', file, line: 297, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 26 */ { kind: 'assign', file, line: 298, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 27 */ { kind: 'when', file, line: 300, column: 10, text: 'not isRepeated(get(heard, from), messageId, payload)', reason: 'the message was delivered before a gap' },
-  /* 28 */ { kind: 'assign', file, line: 301, column: 5, text: 'heard[from] := furthest(get(heard, from), messageId)', field: 'heard' },
-  /* 29 */ { kind: 'if', file, line: 302, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'when', file, line: 314, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 31 */ { kind: 'assign', file, line: 315, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 32 */ { kind: 'when', file, line: 321, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 33 */ { kind: 'assign', file, line: 322, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 34 */ { kind: 'if', file, line: 323, column: 8, text: 'gap' },
-  /* 35 */ { kind: 'if', file, line: 326, column: 10, text: 'numbered.number <= deliveredUpTo' },
-  /* 36 */ { kind: 'if', file, line: 329, column: 12, text: 'gap' },
-  /* 37 */ { kind: 'if', file, line: 334, column: 8, text: 'fresh' },
-  /* 38 */ { kind: 'assign', file, line: 338, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 39 */ { kind: 'assign', file, line: 339, column: 5, text: 'members := all', field: 'members' },
-  /* 40 */ { kind: 'if', file, line: 343, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 252, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 253, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 256, column: 8, text: 'armed(leaveTimeout)' },
+  /* 3 */ { kind: 'assign', file, line: 293, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 295, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
+  /* 5 */ { kind: 'when', file, line: 301, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 6 */ { kind: 'when', file, line: 301, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 7 */ { kind: 'assign', file, line: 327, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
+  /* 8 */ { kind: 'assign', file, line: 328, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
+  /* 9 */ { kind: 'assign', file, line: 211, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
+  /* 10 */ { kind: 'if', file, line: 216, column: 8, text: 'precedes(reached, theirs) and not leaving' },
+  /* 11 */ { kind: 'if', file, line: 218, column: 10, text: 'other != None' },
+  /* 12 */ { kind: 'assign', file, line: 219, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
+  /* 13 */ { kind: 'if', file, line: 221, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 14 */ { kind: 'assign', file, line: 222, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 15 */ { kind: 'assign', file, line: 223, column: 7, text: 'become Bound', field: 'phase' },
+  /* 16 */ { kind: 'assign', file, line: 226, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
+  /* 17 */ { kind: 'if', file, line: 234, column: 10, text: 'other == None and not leaving' },
+  /* 18 */ { kind: 'when', file, line: 240, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 19 */ { kind: 'when', file, line: 245, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 20 */ { kind: 'when', file, line: 263, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
+  /* 21 */ { kind: 'assign', file, line: 264, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 22 */ { kind: 'when', file, line: 308, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 23 */ { kind: 'assign', file, line: 309, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 24 */ { kind: 'if', file, line: 311, column: 8, text: 'from == self' },
+  /* 25 */ { kind: 'when', file, line: 315, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 26 */ { kind: 'assign', file, line: 316, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 27 */ { kind: 'when', file, line: 318, column: 10, text: 'not isDuplicate(get(deliveredIds, from), messageId, payload)', reason: 'the message was delivered before a gap' },
+  /* 28 */ { kind: 'assign', file, line: 319, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
+  /* 29 */ { kind: 'if', file, line: 320, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'when', file, line: 332, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 31 */ { kind: 'assign', file, line: 333, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 32 */ { kind: 'when', file, line: 339, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 33 */ { kind: 'assign', file, line: 340, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 34 */ { kind: 'if', file, line: 341, column: 8, text: 'gap' },
+  /* 35 */ { kind: 'if', file, line: 344, column: 10, text: 'numbered.number <= deliveredUpTo' },
+  /* 36 */ { kind: 'if', file, line: 347, column: 12, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 352, column: 8, text: 'fresh' },
+  /* 38 */ { kind: 'assign', file, line: 356, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 39 */ { kind: 'assign', file, line: 357, column: 5, text: 'members := all', field: 'members' },
+  /* 40 */ { kind: 'if', file, line: 361, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -1081,7 +1081,7 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite/satellite.mu:161 */
+/** spec/satellite/satellite.mu:177 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | LeaveParent | Multicast,
   emits: Detached
@@ -1100,7 +1100,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: '4656621a80664cc7506b0ca0e2fa4e9a27b8bd95048f5cb16ee9f9bdadd6765e',
+  hash: '22be0801084ac467c52d37cb68274613b841601c2cdb33235d7acf2fe469b540',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '3e1b22ffcc919edced2fa612b42814e8432a1851c2356e04f0187645c5f5ab02',
+  hash: '5b275250f89769f778907d4fc6035a06babbc755d1ea434152103aad28a458b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -41,19 +41,19 @@ import { isSatellite } from '../policy/unpack/nodes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
 import { type Fencer, FencerShape } from '../survival/fencer.ts'
-import { knowing, ownAt, withCount } from '../survival/reaction.ts'
+import { historyAt, storeHistory, withFailCount } from '../survival/reaction.ts'
 import {
   type Defect,
   type Situation,
-  flagged,
   isUp,
   kindOf,
-  lacking,
   members,
-  onRing,
-  recounted,
-  situationOf,
-  yes,
+  ringNodes,
+  stateWithoutFaults,
+  updateQuorumAndDc,
+  valueOne,
+  withNodeFlag,
+  withoutAttributes,
 } from '../survival/situation.ts'
 import type { Service, Survey } from '../survival/survey.ts'
 
@@ -64,7 +64,7 @@ import type { Service, Survey } from '../survival/survey.ts'
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:15 */
+/** spec/survival/faults.mu:16 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -85,7 +85,7 @@ export type Event =
 
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
- * (spec/survival/faults.mu:37)
+ * (spec/survival/faults.mu:38)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -170,7 +170,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /**
  * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
- * (spec/survival/faults.mu:40)
+ * (spec/survival/faults.mu:41)
  */
 export function faultsAt(
   cluster: Situation,
@@ -220,7 +220,7 @@ export function faultsAt(
 
 /**
  * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
- * (spec/survival/faults.mu:57)
+ * (spec/survival/faults.mu:58)
  */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
@@ -234,7 +234,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** The repairs that can occur in this state. (spec/survival/faults.mu:66) */
+/** The repairs that can occur in this state. (spec/survival/faults.mu:67) */
 export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -245,10 +245,10 @@ export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   if (cluster.outvoted) {
     all = append(all, QuorumBack$({ kind: 'QuorumBack' }))
   }
-  return size(expiring(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
+  return size(expiringResources(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:74 */
+/** spec/survival/faults.mu:75 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -258,29 +258,29 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:83) */
-export function befallen(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
+/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:84) */
+export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
-    return has(onRing(cluster.cib), h)
-      ? parted(cluster, without(members(cluster.cib), setOf<number>([h])))
-      : disconnected(cluster, survey, h)
+    return has(ringNodes(cluster.cib), h)
+      ? partitionOf(cluster, without(members(cluster.cib), setOf<number>([h])))
+      : disconnectNode(cluster, survey, h)
   }
   if (event.kind === 'NodeBack') {
     const { host: h2 } = event
-    return returned(cluster, setup, h2)
+    return rejoinNode(cluster, setup, h2)
   }
   if (event.kind === 'Standby') {
     const { host: h3 } = event
-    return marked(alter(cluster, { standby: union(cluster.standby, setOf<number>([h3])) }), h3, 'standby', true)
+    return setNodeFlag(alter(cluster, { standby: union(cluster.standby, setOf<number>([h3])) }), h3, 'standby', true)
   }
   if (event.kind === 'StandbyOver') {
     const { host: h4 } = event
-    return marked(alter(cluster, { standby: without(cluster.standby, setOf<number>([h4])) }), h4, 'standby', false)
+    return setNodeFlag(alter(cluster, { standby: without(cluster.standby, setOf<number>([h4])) }), h4, 'standby', false)
   }
   if (event.kind === 'Maintenance') {
     const { host: h5 } = event
-    return marked(
+    return setNodeFlag(
       alter(cluster, { maintenance: union(cluster.maintenance, setOf<number>([h5])) }),
       h5,
       'maintenance',
@@ -289,7 +289,7 @@ export function befallen(cluster: Situation, survey: Survey, setup: Site_, event
   }
   if (event.kind === 'MaintenanceOver') {
     const { host: h6 } = event
-    return marked(
+    return setNodeFlag(
       alter(cluster, { maintenance: without(cluster.maintenance, setOf<number>([h6])) }),
       h6,
       'maintenance',
@@ -298,23 +298,23 @@ export function befallen(cluster: Situation, survey: Survey, setup: Site_, event
   }
   if (event.kind === 'Fails') {
     const { name: name2, host: h7 } = event
-    return crashed(cluster, name2, h7)
+    return failMonitor(cluster, name2, h7)
   }
   if (event.kind === 'KeepsFailing') {
     const { name: name3, host: h8, times } = event
-    return knowing(cluster, h8, withCount(ownAt(crashed(cluster, name3, h8), h8), name3, times))
+    return storeHistory(cluster, h8, withFailCount(historyAt(failMonitor(cluster, name3, h8), h8), name3, times))
   }
   if (event.kind === 'CannotStart') {
     const { name: name4, host: h9 } = event
-    return crashed(broken(cluster, name4, setOf<number>([h9]), 'start'), name4, h9)
+    return failMonitor(withDefect(cluster, name4, setOf<number>([h9]), 'start'), name4, h9)
   }
   if (event.kind === 'CannotStop') {
     const { name: name5, host: h10 } = event
-    return crashed(broken(cluster, name5, setOf<number>([h10]), 'stop'), name5, h10)
+    return failMonitor(withDefect(cluster, name5, setOf<number>([h10]), 'stop'), name5, h10)
   }
-  if (event.kind === 'FailuresExpire') return cleaned(cluster, expiring(cluster, survey))
-  if (event.kind === 'QuorumLost') return recounted(alter(cluster, { outvoted: true }))
-  if (event.kind === 'QuorumBack') return recounted(alter(cluster, { outvoted: false }))
+  if (event.kind === 'FailuresExpire') return cleanUpResources(cluster, expiringResources(cluster, survey))
+  if (event.kind === 'QuorumLost') return updateQuorumAndDc(alter(cluster, { outvoted: true }))
+  if (event.kind === 'QuorumBack') return updateQuorumAndDc(alter(cluster, { outvoted: false }))
   if (event.kind === 'TicketLost') {
     const { ticket: t } = event
     return alter(cluster, {
@@ -333,9 +333,11 @@ export function befallen(cluster: Situation, survey: Survey, setup: Site_, event
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:111) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:114) */
 export function asRecorded(cib: Cib): Situation {
-  return alter(situationOf(alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => rested(n))) })), {
+  return alter(stateWithoutFaults(
+    alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
+  ), {
     silent: setOf<string>(
       cib.resources.items.filter(r => r.class === 'stonith' && failedEverywhere(cib, r.name)).map(r => r.name),
     ),
@@ -344,32 +346,32 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:117)
+ * (spec/survival/faults.mu:122)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '119:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '124:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:122)
+ * (spec/survival/faults.mu:127)
  */
-export function gathered(cluster: Situation, setup: Site_): Situation {
+export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '123:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '128:78'))),
   )
-  for (const h2 of union(onRing(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '125:17'))) {
-      cluster2 = returned(cluster2, setup, h2)
+  for (const h2 of union(ringNodes(cluster2.cib), satellites).items) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '130:17'))) {
+      cluster2 = rejoinNode(cluster2, setup, h2)
     }
   }
-  for (const h3 of union(onRing(cluster2.cib), satellites).items) {
-    const transient = lacking(
-      concat(itemAt(cluster2.cib.nodes, h3, '128:29').transient, itemAt(setup.attributes, h3, '128:62')),
+  for (const h3 of union(ringNodes(cluster2.cib), satellites).items) {
+    const transient = withoutAttributes(
+      concat(itemAt(cluster2.cib.nodes, h3, '133:39').transient, itemAt(setup.attributes, h3, '133:72')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -377,8 +379,8 @@ export function gathered(cluster: Situation, setup: Site_): Situation {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          asOnline(itemAt(cluster2.cib.nodes, h3, '129:38'), alter(ownAt(cluster2, h3), { transient })),
-          '129:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '134:38'), alter(historyAt(cluster2, h3), { transient })),
+          '134:5',
         ),
       }),
     })
@@ -389,16 +391,16 @@ export function gathered(cluster: Situation, setup: Site_): Situation {
     }),
   })
   cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { panics: true }) })
-  cluster2 = recounted(cluster2)
+  cluster2 = updateQuorumAndDc(cluster2)
   return cluster2
 }
 
 /**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:138)
+ * (spec/survival/faults.mu:143)
  */
-export function confined(cluster: Situation, other: Cib): Situation {
+export function withConfiguration(cluster: Situation, other: Cib): Situation {
   const removed = without(
     setOf<string>(cluster.cib.resources.items.map(r => r.name)),
     setOf<string>(other.resources.items.map(r2 => r2.name)),
@@ -406,7 +408,7 @@ export function confined(cluster: Situation, other: Cib): Situation {
   const lostDevices = optionsOf(cluster.cib).devices && !optionsOf(other).devices
   const watchdog = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
-    values: mapOf<string, Value>([['have-watchdog', yes]]),
+    values: mapOf<string, Value>([['have-watchdog', valueOne]]),
   })
   return alter(cluster, {
     cib: alter(cluster.cib, {
@@ -414,16 +416,16 @@ export function confined(cluster: Situation, other: Cib): Situation {
       resourceDefaults: other.resourceDefaults,
       resources: other.resources,
       constraints: other.constraints,
-      nodes: new List<NodeEntry>(cluster.cib.nodes.items.map(n => unaware(n, removed))),
+      nodes: new List<NodeEntry>(cluster.cib.nodes.items.map(n => withoutResources(n, removed))),
     }),
   })
 }
 
 /**
  * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:154)
+ * (spec/survival/faults.mu:159)
  */
-export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
+export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
     failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
     promotions: new List<Promotion>(node.promotions.items.filter(p => !has(names, p.name))),
@@ -437,7 +439,7 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   })
 }
 
-/** spec/survival/faults.mu:164 */
+/** spec/survival/faults.mu:169 */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -456,71 +458,73 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:178)
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:183)
  */
-export function rested(node: NodeEntry): NodeEntry {
+export function withPendingCompleted(node: NodeEntry): NodeEntry {
   const p = node.peer
   if (p !== null) return alter(node, {
     peer: alter(p, {
       histories: new List<History>(
-        p.histories.items.map(h => alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => over(o))) })),
+        p.histories.items.map(
+          h => alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => asCompleted(o))) })
+        ),
       ),
     }),
   })
   return node
 }
 
-/** spec/survival/faults.mu:185 */
-export function over(o: Outcome): Outcome {
+/** spec/survival/faults.mu:190 */
+export function asCompleted(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:191)
+ * (spec/survival/faults.mu:196)
  */
-export function parted(given2: Situation, side: SortedSet<number>): Situation {
+export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
   let cluster: Situation = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '194:52')), '194:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '199:52')), '199:21'),
       }),
     })
   }
-  return recounted(cluster)
+  return updateQuorumAndDc(cluster)
 }
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:199)
+ * (spec/survival/faults.mu:204)
  */
-export function disconnected(cluster: Situation, survey: Survey, h: number): Situation {
+export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '200:14')
+  const node = itemAt(cluster2.cib.nodes, h, '205:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '203:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '208:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
   }
   for (const [name2, service] of pairs(keepKeys(survey.services, setOf<string>([node.name])))) {
     for (const n of service.hosts.items) {
-      cluster2 = crashed(cluster2, name2, n)
+      cluster2 = failMonitor(cluster2, name2, n)
     }
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '210:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '215:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
-    ? broken(
+    ? withDefect(
         alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) }),
         node.name,
-        onRing(cluster2.cib),
+        ringNodes(cluster2.cib),
         'start',
       )
     : cluster2
@@ -529,11 +533,11 @@ export function disconnected(cluster: Situation, survey: Survey, h: number): Sit
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:218)
+ * (spec/survival/faults.mu:223)
  */
-export function returned(cluster: Situation, setup: Site_, h: number): Situation {
+export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '219:14')
+  const node = itemAt(cluster2.cib.nodes, h, '224:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -544,37 +548,42 @@ export function returned(cluster: Situation, setup: Site_, h: number): Situation
         asOnline(
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
-            transient: lacking(
-              itemAt(setup.attributes, h, '225:26'),
+            transient: withoutAttributes(
+              itemAt(setup.attributes, h, '230:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '222:3',
+        '227:3',
       ),
     }),
   })
   if (kindOf(node) === 'cluster') {
-    cluster2 = recounted(cluster2)
+    cluster2 = updateQuorumAndDc(cluster2)
   } else {
-    cluster2 = cleaned(cluster2, setOf<string>([node.name]))
+    cluster2 = cleanUpResources(cluster2, setOf<string>([node.name]))
   }
   return cluster2
 }
 
-/** spec/survival/faults.mu:231 */
-export function marked(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
+/** spec/survival/faults.mu:240 */
+export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
-      nodes: replaceAt(cluster2.cib.nodes, h, flagged(itemAt(cluster2.cib.nodes, h, '232:35'), name2, isSet), '232:3'),
+      nodes: replaceAt(
+        cluster2.cib.nodes,
+        h,
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '241:40'), name2, isSet),
+        '241:3',
+      ),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:238) */
-export function broken(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:247) */
+export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
   })
@@ -582,24 +591,24 @@ export function broken(cluster: Situation, name2: string, hosts: SortedSet<numbe
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:242)
+ * (spec/survival/faults.mu:251)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
-    new List<History>(ownAt(cluster, h).histories.items.filter(one => one.name === name2 && runs(one.outcomes))),
+    new List<History>(historyAt(cluster, h).histories.items.filter(one => one.name === name2 && runs(one.outcomes))),
   )
   if (history !== null) {
     const o = last(
       new List<Outcome>(history.outcomes.items.filter(o2 => o2.interval > 0 && !o2.latest && o2.expected !== 7)),
     )
-    if (o !== null) return monitoring(history, o.interval, Math.max(0, o.expected))
-    return history.type === 'remote' ? monitoring(history, 30000, 0) : null
+    if (o !== null) return monitorOperation(history, o.interval, Math.max(0, o.expected))
+    return history.type === 'remote' ? monitorOperation(history, 30000, 0) : null
   }
   return null
 }
 
-/** spec/survival/faults.mu:254 */
-export function monitoring(of2: History, interval: number, expected: number): Job {
+/** spec/survival/faults.mu:263 */
+export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
     number: of2.number,
@@ -616,15 +625,15 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:269)
+ * (spec/survival/faults.mu:278)
  */
-export function crashed(cluster: Situation, name2: string, h: number): Situation {
+export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
-  if (job !== null) return knowing(
+  if (job !== null) return storeHistory(
     cluster,
     h,
     withAgentResult(
-      sorted(ownAt(cluster, h)),
+      sorted(historyAt(cluster, h)),
       job,
       Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: cluster.cib.now, reason: '' }),
       false,
@@ -635,9 +644,9 @@ export function crashed(cluster: Situation, name2: string, h: number): Situation
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:285)
+ * (spec/survival/faults.mu:294)
  */
-export function expiring(cluster: Situation, survey: Survey): SortedSet<string> {
+export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
       ([name2, s]) => s.expires &&
@@ -649,16 +658,16 @@ export function expiring(cluster: Situation, survey: Survey): SortedSet<string> 
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:295)
+ * (spec/survival/faults.mu:304)
  */
-export function cleaned(cluster: Situation, names: SortedSet<string>): Situation {
+export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '300:32')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '309:32')).failures.items.map(f => f.name)),
     ).items) {
-      cluster2 = knowing(cluster2, h, withFailuresCleared(ownAt(cluster2, h), name2))
+      cluster2 = storeHistory(cluster2, h, withFailuresCleared(historyAt(cluster2, h), name2))
     }
   }
   return cluster2

@@ -66,19 +66,19 @@ export function levelFor(fencer: Fencer, cluster: Situation, target: number): Li
   const up = members(cluster.cib)
   return first(
     new List<List<Device>>(
-      itemAt(fencer.levels, target, '18:25').items.filter(
+      itemAt(fencer.levels, target, '20:20').items.filter(
         level => level.items.every(d => !has(cluster.silent, d.name) && meets(d.hosts, up))
       ),
     ),
   )
 }
 
-/** Whether the fencing of the node is reported as successful. (spec/survival/fencer.mu:23) */
+/** Whether the fencing of the node is reported as successful. (spec/survival/fencer.mu:27) */
 export function confirms(fencer: Fencer, cluster: Situation, target: number): boolean {
   return fencer.watchdog || levelFor(fencer, cluster, target) !== null
 }
 
-/** Whether fencing really stops the node. (spec/survival/fencer.mu:26) */
+/** Whether fencing really stops the node. (spec/survival/fencer.mu:31) */
 export function kills(fencer: Fencer, cluster: Situation, target: number): boolean {
   const level = levelFor(fencer, cluster, target)
   if (level !== null) return level.items.some(d => d.real)
@@ -87,16 +87,16 @@ export function kills(fencer: Fencer, cluster: Situation, target: number): boole
 
 /**
  * Whether two nodes that fence each other may both succeed. `one` and `other` are their views of the cluster.
- * (spec/survival/fencer.mu:32)
+ * (spec/survival/fencer.mu:37)
  */
 export function races(fencer: Fencer, one: Situation, other: Situation): boolean {
   if (size(members(one.cib)) !== 1 || size(members(other.cib)) !== 1 || fencer.priorities) {
     return false
   }
-  const forward = levelFor(fencer, one, min(members(other.cib), '36:39')) ?? List.of<Device>()
-  const backward = levelFor(fencer, other, min(members(one.cib), '37:42')) ?? List.of<Device>()
+  const forward = levelFor(fencer, one, min(members(other.cib), '41:39')) ?? List.of<Device>()
+  const backward = levelFor(fencer, other, min(members(one.cib), '42:42')) ?? List.of<Device>()
   return forward.items.some(d => d.real) &&
     backward.items.some(d2 => d2.real) &&
     !concat(forward, backward).items.some(d3 => d3.random) &&
-    sum(forward.items.map(d4 => d4.delay), '42:11') === sum(backward.items.map(d5 => d5.delay), '42:46')
+    sum(forward.items.map(d4 => d4.delay), '47:11') === sum(backward.items.map(d5 => d5.delay), '47:46')
 }

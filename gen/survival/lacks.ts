@@ -162,28 +162,28 @@ const Goal$ = maker<Goal>('name', 'leads')
  * Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
  * (spec/survival/lacks.mu:49)
  */
-export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
+export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
   const awaited = mapValues(
     missing,
     (r2, g2) => new List<Goal>(
-      needs(work, g2, r2).items.filter(
+      prerequisitesOf(work, g2, r2).items.filter(
         n => has(keysOf(missing), n) &&
-          (!suffices(valueAt(causes, g2, '55:50')) ||
-            same(valueAt(causes, n, '55:64'), valueAt(causes, g2, '55:77')) &&
-              !same(valueAt(causes, g2, '55:91'), Disabled$({ kind: 'Disabled' })))
+          (!isSufficientCause(valueAt(causes, g2, '56:36')) ||
+            same(valueAt(causes, n, '56:50'), valueAt(causes, g2, '56:63')) &&
+              !same(valueAt(causes, g2, '56:77'), Disabled$({ kind: 'Disabled' })))
       ),
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
   return new List<Lack>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '63:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '64:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Lack$({
         goal: g4,
-        cause: valueAt(causes, g4, '61:26'),
+        cause: valueAt(causes, g4, '62:28'),
         followers: new List<Goal>(
           sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '61:88'), g4)),
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '62:91'), g4)),
             ([f, i]) => [i],
           ).map(([f, i]) => f),
         ),
@@ -194,9 +194,9 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
 
 /**
  * Whether this cause would keep the goal unmet even if all its prerequisites were met.
- * (spec/survival/lacks.mu:69)
+ * (spec/survival/lacks.mu:70)
  */
-export function suffices(cause: Cause): boolean {
+export function isSufficientCause(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
     const { bars: obstacles } = cause
     return obstacles.items.every(
@@ -211,24 +211,24 @@ export function suffices(cause: Cause): boolean {
 
 /**
  * The end of a chain of goals that wait for each other. For a cycle, it is the least member.
- * (spec/survival/lacks.mu:77)
+ * (spec/survival/lacks.mu:81)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
   let current: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, current, '80:9')) !== 0 && !has(toSet(path), current); turn++) {
-    round(turn, 100000, '80:3')
+  for (let turn = 0; size(valueAt(awaited, current, '84:9')) !== 0 && !has(toSet(path), current); turn++) {
+    round(turn, 100000, '84:3')
     path = append(path, current)
-    current = itemAt(valueAt(awaited, current, '82:16'), 0, '82:16')
+    current = itemAt(valueAt(awaited, current, '86:16'), 0, '86:16')
   }
-  return size(valueAt(awaited, current, '84:13')) === 0
+  return size(valueAt(awaited, current, '88:13')) === 0
     ? current
     : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
-/** spec/survival/lacks.mu:87 */
+/** spec/survival/lacks.mu:91 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '88:18')
+  const resource = itemAt(work.resources, r, '92:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -238,14 +238,14 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
   if (!work.options.quorate && work.options.policy !== 'Ignore') {
     return Inquorate$({ kind: 'Inquorate' })
   }
-  const ancestry = lineOf(work, r)
+  const ancestry = selfAndAncestors(work, r)
   const tickets = new List<string>(
     work.tickets.items.filter(t => has(ancestry, t.resource) && get(work.cib.tickets, t.ticket) !== false).map(
       t => t.ticket
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '99:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '103:48') })
   }
   const owned = new List<string>(
     excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(ancestry, s))).map(
@@ -253,85 +253,85 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(owned) !== 0) {
-    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '101:47') })
+    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '105:47') })
   }
-  if (ancestry.items.some(i => !itemAt(work.resources, i, '102:32').managed)) {
+  if (ancestry.items.some(i => !itemAt(work.resources, i, '106:32').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
-  return Barred$({ kind: 'Barred', bars: goal.leads ? barsToPromotion(work, r) : barsTo(work, r) })
+  return Barred$({ kind: 'Barred', bars: goal.leads ? obstaclesToPromotion(work, r) : obstaclesToStart(work, r) })
 }
 
-/** spec/survival/lacks.mu:106 */
+/** spec/survival/lacks.mu:112 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '108:26').target === unpromoted || promotions(work, top) === 0
+    return itemAt(work.resources, r, '115:12').target === unpromoted || promotions(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '111:10').target === stopped ||
-    itemAt(work.resources, top, '112:10').sort === 'Clone' && instances(work, top) === 0
+    itemAt(work.resources, r, '119:10').target === stopped ||
+    itemAt(work.resources, top, '120:10').sort === 'Clone' && instances(work, top) === 0
 }
 
-/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:116) */
-export function lineOf(work: Work_, r: number): SortedSet<number> {
+/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:124) */
+export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '116:49').parent
-      if (p !== null) return union(setOf<number>([r]), lineOf(work, p))
+      const p = itemAt(work.resources, r, '124:59').parent
+      if (p !== null) return union(setOf<number>([r]), selfAndAncestors(work, p))
       return setOf<number>([r])
     },
-    '116:1',
+    '124:1',
   )
 }
 
 /**
  * The obstacle to starting the resource on each available node of a suitable kind.
- * (spec/survival/lacks.mu:124)
+ * (spec/survival/lacks.mu:132)
  */
-export function barsTo(work: Work_, r: number): List<Bar> {
-  const resource = itemAt(work.resources, r, '125:18')
+export function obstaclesToStart(work: Work_, r: number): List<Bar> {
+  const resource = itemAt(work.resources, r, '133:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const reasons = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<Bar>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '132:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '133:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '134:72').closed)
+      h => available(itemAt(work.hosts, h, '140:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '141:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '142:72').closed)
     ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
   )
 }
 
-/** spec/survival/lacks.mu:138 */
+/** spec/survival/lacks.mu:146 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '138:47').connection
-  if (c !== null) return itemAt(work.resources, c, '139:14').bundle
+  const c = itemAt(work.hosts, h, '146:47').connection
+  if (c !== null) return itemAt(work.resources, c, '147:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:143 */
+/** spec/survival/lacks.mu:151 */
 export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reason>): Obstacle {
-  const ancestry = lineOf(work, r)
+  const ancestry = selfAndAncestors(work, r)
   const locations = new List<Spot>(
     sortBy(
       work.locations.items.filter(
-        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '148:61') !== null
+        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '156:61') !== null
       ),
-      l => [itemAt(l.scores, h, '149:8') ?? 0],
+      l => [itemAt(l.scores, h, '157:8') ?? 0],
     ),
   )
   if (size(locations) !== 0 &&
-    (itemAt(itemAt(locations, 0, '151:27').scores, h, '151:27') === negate(infinity) ||
-      sum(locations.items.map(l2 => itemAt(l2.scores, h, '151:77') ?? 0), '151:72') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '152:31').name })
+    (itemAt(itemAt(locations, 0, '159:27').scores, h, '159:27') === negate(infinity) ||
+      sum(locations.items.map(l2 => itemAt(l2.scores, h, '159:77') ?? 0), '159:72') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '160:31').name })
   }
   if (isTired(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '154:51').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '162:51').name })
   }
   if (size(locations) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '155:61').closed &&
-    itemAt(work.resources, r, '155:86').container === null) {
+    !itemAt(work.hosts, h, '165:13').closed &&
+    itemAt(work.resources, r, '166:9').container === null) {
     return Unlisted$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
@@ -340,10 +340,10 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
     ),
   )
   const orders = ordersBefore(work, r)
-  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '160:41').place !== null) {
-    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '161:31').name })
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '171:41').place !== null) {
+    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '172:37').name })
   }
-  if (size(against) === 0 && isGivenUp(work, r)) {
+  if (size(against) === 0 && isStoppedOnFailure(work, r)) {
     return GivenUp$({ kind: 'GivenUp' })
   }
   const colocations = new List<string>(
@@ -358,40 +358,40 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:173 */
-export function isGivenUp(work: Work_, r: number): boolean {
+/** spec/survival/lacks.mu:188 */
+export function isStoppedOnFailure(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
     h => recorded(work, r, h).items.some(o => o.latest && remedyOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
-/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:178) */
-export function barsToPromotion(work: Work_, r: number): List<Bar> {
+/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:193) */
+export function obstaclesToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '179:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '194:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '182:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '183:21'))
-    ).map(h => Bar$({ host: h, obstacle: unpromotedOn(work, r, h) })),
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '197:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '198:21'))
+    ).map(h => Bar$({ host: h, obstacle: promotionObstacleOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:187 */
-export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
-  const ancestry = lineOf(work, r)
-  if (!itemAt(work.cib.nodes, h, '189:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '189:54').name && p.score >= 0
+/** spec/survival/lacks.mu:202 */
+export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle {
+  const ancestry = selfAndAncestors(work, r)
+  if (!itemAt(work.cib.nodes, h, '204:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '204:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '192:102') ?? 0) < 0
+      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '210:61') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '193:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '212:45') })
   }
   const colocations = new List<string>(
     sortBy(
@@ -405,17 +405,19 @@ export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   )
   return size(colocations) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '201:75') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '222:75') })
 }
 
 /**
  * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
- * (spec/survival/lacks.mu:207)
+ * (spec/survival/lacks.mu:228)
  */
-export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
-  const ancestry = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '208:20').entry))
+export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> {
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '229:20').entry))
   let all: List<Goal> = new List<Goal>(
-    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '209:25').name, leads: false })),
+    implicitPrerequisites(work, r).items.map(
+      i2 => Goal$({ name: itemAt(work.resources, i2, '230:25').name, leads: false })
+    ),
   )
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -443,10 +445,10 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
 
 /**
  * The mandatory ordering constraints for which the resource's start or promotion waits.
- * (spec/survival/lacks.mu:227)
+ * (spec/survival/lacks.mu:248)
  */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const ancestry = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '228:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '249:20').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -480,15 +482,15 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
 
 /**
  * The members that precede the resource in its group, and the containers in which it runs.
- * (spec/survival/lacks.mu:241)
+ * (spec/survival/lacks.mu:262)
  */
-export function beneath(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '242:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '243:16')
+export function implicitPrerequisites(work: Work_, r: number): List<number> {
+  const resource = itemAt(work.resources, r, '263:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '264:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '246:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '267:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
@@ -496,12 +498,12 @@ export function beneath(work: Work_, r: number): List<number> {
 
 /**
  * The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
- * (spec/survival/lacks.mu:251)
+ * (spec/survival/lacks.mu:272)
  */
 export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '252:15')
+      const entry = itemAt(cib.resources, e, '273:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, promote]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -510,6 +512,6 @@ export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
       }
       return all
     },
-    '251:1',
+    '272:1',
   )
 }

@@ -10,7 +10,7 @@ import { type Event, isRepair } from '../survival/faults.ts'
 import { type Fencer, kills, races } from '../survival/fencer.ts'
 import { type Bar, type Cause, type Goal, type Lack, LackShape } from '../survival/lacks.ts'
 import { type Copy, type Request, RequestShape, interrupted } from '../survival/reaction.ts'
-import { type Defect, DefectShape, type Situation, SituationShape, members, onRing } from '../survival/situation.ts'
+import { type Defect, DefectShape, type Situation, SituationShape, members, ringNodes } from '../survival/situation.ts'
 import { type Service, type Survey, SurveyShape } from '../survival/survey.ts'
 
 /**
@@ -31,7 +31,7 @@ export type Finish =
 
 /**
  * A cluster after it has reacted to an event, with the actions that it executed.
- * (spec/survival/properties.mu:17)
+ * (spec/survival/properties.mu:20)
  */
 export type Scene = Rec & {
   readonly at: Situation
@@ -40,7 +40,7 @@ export type Scene = Rec & {
   readonly done: List<Deed>
 }
 
-/** spec/survival/properties.mu:19 */
+/** spec/survival/properties.mu:27 */
 export type Violation =
   | Rec & { readonly kind: 'Stranded'; readonly lack: Lack }
   | Rec & {
@@ -129,7 +129,7 @@ const Overlaps$ = maker<Violation>('kind', 'name')
 
 /**
  * The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
- * is not reported again. (spec/survival/properties.mu:42)
+ * is not reported again. (spec/survival/properties.mu:50)
  */
 export function violationsIn(result: Scene, start: Survey | null): List<Violation> {
   const it = result.finish
@@ -146,7 +146,7 @@ export function violationsIn(result: Scene, start: Survey | null): List<Violatio
     return size(failed) !== 0
       ? new List<Violation>(
           failed.items.filter(
-            d => !result.at.away.items.some(h => itemAt(result.at.cib.nodes, h, '46:81').name === d.name)
+            d => !result.at.away.items.some(h => itemAt(result.at.cib.nodes, h, '58:49').name === d.name)
           ).map(d => Retried$({ kind: 'Retried', name: d.name })),
         )
       : new List<Violation>(
@@ -156,17 +156,17 @@ export function violationsIn(result: Scene, start: Survey | null): List<Violatio
         )
   }
   return concat(
-    doubled(result.survey),
+    multipleActive(result.survey),
     new List<Violation>(
       result.survey.lacks.items.filter(
-        l => start === null ? isUnmeant(l) : isMet(start, l.goal) && isAvoidable(result, l)
+        l => start === null ? isUnintended(l) : isMet(start, l.goal) && isAvoidable(result, l)
       ).map(l => Stranded$({ kind: 'Stranded', lack: l })),
     ),
   )
 }
 
-/** spec/survival/properties.mu:60 */
-export function doubled(survey: Survey): List<Violation> {
+/** spec/survival/properties.mu:73 */
+export function multipleActive(survey: Survey): List<Violation> {
   return new List<Violation>(
     pairs(survey.services).filter(([name2, s]) => !s.cloned && size(s.hosts) > 1).map(
       ([name2, s]) => Doubled$({ kind: 'Doubled', name: name2 })
@@ -174,31 +174,31 @@ export function doubled(survey: Survey): List<Violation> {
   )
 }
 
-/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:64) */
+/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:77) */
 export function isMet(survey: Survey, goal: Goal): boolean {
   return !survey.lacks.items.some(l => l.goal.name === goal.name && (goal.leads || !l.goal.leads)) &&
     size(
       goal.leads
-        ? valueAt(survey.services, goal.name, '66:29').leaders
-        : valueAt(survey.services, goal.name, '66:69').hosts,
+        ? valueAt(survey.services, goal.name, '79:38').leaders
+        : valueAt(survey.services, goal.name, '79:84').hosts,
     ) !==
       0
 }
 
 /**
  * Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
- * (spec/survival/properties.mu:69)
+ * (spec/survival/properties.mu:83)
  */
-export function isUnmeant(outage: Lack): boolean {
+export function isUnintended(outage: Lack): boolean {
   return !same(outage.cause, Disabled$({ kind: 'Disabled' })) || size(outage.followers) !== 0
 }
 
 /**
  * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
- * alone during maintenance. (spec/survival/properties.mu:73)
+ * alone during maintenance. (spec/survival/properties.mu:87)
  */
 export function isAvoidable(result: Scene, outage: Lack): boolean {
-  const service = valueAt(result.survey.services, outage.goal.name, '74:17')
+  const service = valueAt(result.survey.services, outage.goal.name, '88:17')
   if (service.auxiliary || !service.critical || size(result.at.maintenance) !== 0) {
     return false
   }
@@ -206,14 +206,15 @@ export function isAvoidable(result: Scene, outage: Lack): boolean {
   if (it.kind === 'Blocked') return size(result.at.revoked) === 0
   if (it.kind === 'Barred') {
     const { bars: obstacles } = it
-    return obstacles.items.some(b => !isDefective(result, b)) && !obstacles.items.some(b2 => passes(result, b2))
+    return obstacles.items.some(b => !isDefective(result, b)) &&
+      !obstacles.items.some(b2 => obstacleExpires(result, b2))
   }
   return false
 }
 
 /**
  * Whether the resource, or one that it must be colocated with, really cannot run on the node.
- * (spec/survival/properties.mu:84)
+ * (spec/survival/properties.mu:99)
  */
 export function isDefective(result: Scene, blocked: Bar): boolean {
   const it = blocked.obstacle
@@ -226,32 +227,32 @@ export function isDefective(result: Scene, blocked: Bar): boolean {
   return result.at.defects.items.some(d2 => d2.host === blocked.host)
 }
 
-/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:92) */
-export function passes(result: Scene, blocked: Bar): boolean {
+/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:107) */
+export function obstacleExpires(result: Scene, blocked: Bar): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
-    return valueAt(result.survey.services, name2, '93:22').expires && !isDefective(result, blocked)
+    return valueAt(result.survey.services, name2, '108:22').expires && !isDefective(result, blocked)
   }
   return false
 }
 
 /**
  * The resources that were interrupted although the event did not affect them. The caller reports each only if a small change of the CIB
- * avoids it. (spec/survival/properties.mu:101)
+ * avoids it. (spec/survival/properties.mu:116)
  */
 export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
   if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
     !was.at.cib.quorate ||
     !now.at.cib.quorate ||
-    !same(outages(was.survey), outages(now.survey))) {
+    !same(unmetGoals(was.survey), unmetGoals(now.survey))) {
     return List.of<Violation>()
   }
   let all: SortedSet<Violation> = emptySet<Violation>()
   for (const c of interrupted(now.done).items) {
     if (has(keysOf(was.survey.services), c.name) && has(now.survey.available, c.host)) {
-      const old = valueAt(was.survey.services, c.name, '111:17')
-      const new2 = valueAt(now.survey.services, c.name, '112:17')
+      const old = valueAt(was.survey.services, c.name, '126:17')
+      const new2 = valueAt(now.survey.services, c.name, '127:17')
       if (has(old.hosts, c.host) && !old.auxiliary && size(new2.hosts) !== 0) {
         const stays = has(new2.hosts, c.host) && has(old.leaders, c.host) === has(new2.leaders, c.host)
         if (stays &&
@@ -272,16 +273,16 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   return toList(all)
 }
 
-/** spec/survival/properties.mu:126 */
-export function outages(survey: Survey): SortedSet<Goal> {
+/** spec/survival/properties.mu:141 */
+export function unmetGoals(survey: Survey): SortedSet<Goal> {
   return setOf<Goal>(
-    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '127:44').auxiliary).map(l => l.goal),
+    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '142:46').auxiliary).map(l => l.goal),
   )
 }
 
 /**
  * Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
- * (spec/survival/properties.mu:130)
+ * (spec/survival/properties.mu:145)
  */
 export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
@@ -295,24 +296,24 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
   if (event.kind === 'Fails') {
     const { name: name2, host: h3 } = event
     return c.host !== h3 ||
-      stays && valueAt(survey.services, name2, '133:46').top !== valueAt(survey.services, c.name, '133:75').top
+      stays && valueAt(survey.services, name2, '148:46').top !== valueAt(survey.services, c.name, '148:75').top
   }
   return isRepair(event)
 }
 
 /**
  * Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
- * before they react. (spec/survival/properties.mu:141)
+ * before they react. (spec/survival/properties.mu:156)
  */
-export function mayGoOn(fencer: Fencer, others: Situation, h: number): boolean {
-  return has(onRing(others.cib), h) &&
+export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): boolean {
+  return has(ringNodes(others.cib), h) &&
     !unarmed(optionsOf(others.cib)) &&
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 
 /**
  * Whether the partition `side` is allowed to fence the node, and its devices really stop it.
- * (spec/survival/properties.mu:147)
+ * (spec/survival/properties.mu:162)
  */
 export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
   const options = optionsOf(side.cib)
@@ -321,9 +322,9 @@ export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
 
 /**
  * The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
- * (spec/survival/properties.mu:153)
+ * (spec/survival/properties.mu:168)
  */
-export function violationsApart(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
+export function splitViolations(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
   const isFenced = isKilled(fencer, others.at, h)
   const fencesOthers = members(others.at.cib).items.every(n => isKilled(fencer, alone.at, n))
   if (isFenced || fencesOthers) {
@@ -333,11 +334,11 @@ export function violationsApart(fencer: Fencer, was: Scene, h: number, others: S
   }
   let all: List<Violation> = List.of<Violation>()
   for (const [name2, old] of pairs(was.survey.services)) {
-    const withOthers = sole(valueAt(others.survey.services, name2, '161:27'))
-    const both = union(withOthers, sole(valueAt(alone.survey.services, name2, '162:34')))
-    if (!old.auxiliary && size(both) > Math.max(size(withOthers), size(sole(old)), 1)) {
+    const withOthers = exclusiveHosts(valueAt(others.survey.services, name2, '182:37'))
+    const both = union(withOthers, exclusiveHosts(valueAt(alone.survey.services, name2, '183:44')))
+    if (!old.auxiliary && size(both) > Math.max(size(withOthers), size(exclusiveHosts(old)), 1)) {
       all = append(all, SplitBrain$({ kind: 'SplitBrain', name: name2 }))
-    } else if (!old.auxiliary && has(sole(old), h) && size(without(withOthers, sole(old))) !== 0) {
+    } else if (!old.auxiliary && has(exclusiveHosts(old), h) && size(without(withOthers, exclusiveHosts(old))) !== 0) {
       all = append(all, Overlaps$({ kind: 'Overlaps', name: name2 }))
     }
   }
@@ -346,17 +347,17 @@ export function violationsApart(fencer: Fencer, was: Scene, h: number, others: S
 
 /**
  * The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
- * (spec/survival/properties.mu:173)
+ * (spec/survival/properties.mu:194)
  */
-export function sole(service: Service): SortedSet<number> {
+export function exclusiveHosts(service: Service): SortedSet<number> {
   return service.cloned ? service.leaders : service.hosts
 }
 
 /**
  * The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
- * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:177)
+ * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:198)
  */
-export function leastFaults(violation: Violation, events: List<Event>): number {
+export function minimumFaults(violation: Violation, events: List<Event>): number {
   return same(violation, FenceRace$({ kind: 'FenceRace' })) ||
     violation.kind === 'Stranded' && events.items.some(e => e.kind === 'CannotStart' || e.kind === 'CannotStop')
     ? 2

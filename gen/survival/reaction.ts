@@ -48,9 +48,9 @@ import {
   DefectShape,
   type Situation,
   SituationShape,
-  flagged,
   kindOf,
-  recounted,
+  updateQuorumAndDc,
+  withNodeFlag,
 } from '../survival/situation.ts'
 import { type Survey, SurveyShape, surveyOf } from '../survival/survey.ts'
 
@@ -130,27 +130,27 @@ const Copy$ = maker<Copy>('name', 'host')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
-export const usualWish: number = 5
+export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:30 */
+/** spec/survival/reaction.mu:35 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
-  const steps = mapValues(feasible(transition), (s, id) => withGuests(transition.work, id, s))
-  const quiescent = steps.values.every(s2 => !changes(s2.deed))
+  const steps = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
+  const quiescent = steps.values.every(s2 => !changesState(s2.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(transition.work, quiescent) })
 }
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:39)
+ * Those are omitted. (spec/survival/reaction.mu:44)
  */
-export function feasible(transition: Transition): SortedMap<number, Step> {
+export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
   const stuck = setOf<number>(transition.synapses.items.filter(s => size(s.missing) !== 0).map(s => s.action))
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '44:3')
+    round(turn, 100000, '49:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -159,17 +159,17 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:53)
+ * changed to record that. (spec/survival/reaction.mu:58)
  */
-export function withGuests(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '54:16')
+export function withGuestFencing(work: Work_, id: number, step: Step): Step {
+  const action = itemAt(work.actions, id, '59:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:60) */
-export function changes(action: Deed): boolean {
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:65) */
+export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
     const { job } = action
@@ -180,17 +180,17 @@ export function changes(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:67)
+ * (spec/survival/reaction.mu:72)
  */
-export function mostRounds(cib: Cib): number {
+export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
 }
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. (spec/survival/reaction.mu:71)
+ * for it. (spec/survival/reaction.mu:76)
  */
-export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round {
+export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
     at: given2,
     done: List.of<Deed>(),
@@ -201,9 +201,9 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '76:3')
+    round(turn, 100000, '81:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '78:13').deed
+      const action = valueAt(left, id, '83:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -216,8 +216,8 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
           }
         }
         {
-          if (changes(action)) {
-            result = did(result, action, plan.survey)
+          if (changesState(action)) {
+            result = applyAction(result, action, plan.survey)
           }
           break matched
         }
@@ -229,14 +229,14 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   return result
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:96) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:101) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:102) */
-export function did(result: Round, action: Deed, survey: Survey): Round {
+/** Executes one action, and records its result. (spec/survival/reaction.mu:107) */
+export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
   const cluster = result2.at
@@ -245,37 +245,41 @@ export function did(result: Round, action: Deed, survey: Survey): Round {
   } else if (action.kind === 'Runs') {
     const { host: h, job } = action
     const defect = Defect$({ name: job.name, host: h, task: taskOf(job) })
-    const known = recorded(ownAt(cluster, h), alter(job, { task: defect.task }))
+    const known = withInstanceNumber(historyAt(cluster, h), alter(job, { task: defect.task }))
     if (has(cluster.defects, defect)) {
-      result2 = alter(result2, { at: broke(cluster, h, known, survey) })
+      result2 = alter(result2, { at: applyFailure(cluster, h, known, survey) })
       result2 = alter(result2, { failed: union(result2.failed, setOf<Defect>([defect])) })
     } else if (job.task !== 'migrate_to') {
-      result2 = alter(result2, { at: succeeded(cluster, h, known, survey) })
+      result2 = alter(result2, { at: applySuccess(cluster, h, known, survey) })
     }
   } else if (action.kind === 'Ends') {
     const { host: h2, job: job2 } = action
     result2 = alter(result2, {
-      at: knowing(cluster, h2, withoutMonitor(sorted(ownAt(cluster, h2)), recorded(ownAt(cluster, h2), job2))),
+      at: storeHistory(
+        cluster,
+        h2,
+        withoutMonitor(sorted(historyAt(cluster, h2)), withInstanceNumber(historyAt(cluster, h2), job2)),
+      ),
     })
   } else if (action.kind === 'Forgives') {
     const { host: h3, name: name2 } = action
-    result2 = alter(result2, { at: knowing(cluster, h3, withFailuresCleared(ownAt(cluster, h3), name2)) })
+    result2 = alter(result2, { at: storeHistory(cluster, h3, withFailuresCleared(historyAt(cluster, h3), name2)) })
   } else if (action.kind === 'Forgets') {
     const { host: h4, name: name3 } = action
-    result2 = alter(result2, { at: knowing(cluster, h4, withoutHistory(ownAt(cluster, h4), name3)) })
+    result2 = alter(result2, { at: storeHistory(cluster, h4, withoutHistory(historyAt(cluster, h4), name3)) })
   } else if (action.kind === 'Fences') {
     const { host: h5, action: fenceAction } = action
-    result2 = alter(result2, { at: fenceAction === 'on' ? admitted(cluster, h5) : gone(cluster, h5) })
+    result2 = alter(result2, { at: fenceAction === 'on' ? applyUnfencing(cluster, h5) : applyFencing(cluster, h5) })
   } else {
     const { host: h6 } = action
-    result2 = alter(result2, { at: gone(cluster, h6) })
+    result2 = alter(result2, { at: applyFencing(cluster, h6) })
   }
   return result2
 }
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:130)
+ * (spec/survival/reaction.mu:140)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -283,7 +287,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:133)
+ * (spec/survival/reaction.mu:143)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -313,25 +317,25 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** spec/survival/reaction.mu:149 */
-export function ownAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '149:67'))
+/** spec/survival/reaction.mu:160 */
+export function historyAt(cluster: Situation, h: number): Own {
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '160:74'))
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:152)
+ * (spec/survival/reaction.mu:163)
  */
-export function knowing(cluster: Situation, h: number, history: Own): Situation {
+export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '153:14')
+  const node = itemAt(cluster2.cib.nodes, h, '164:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '154:3',
+        '165:3',
       ),
     }),
   })
@@ -340,9 +344,9 @@ export function knowing(cluster: Situation, h: number, history: Own): Situation 
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:160)
+ * anonymous clones too. (spec/survival/reaction.mu:171)
  */
-export function recorded(history: Own, job: Job): Job {
+export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
     return job
   }
@@ -354,38 +358,42 @@ export function recorded(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:170)
+ * (spec/survival/reaction.mu:181)
  */
-export function gone(cluster: Situation, h: number): Situation {
+export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(flagged(asFenced(itemAt(cluster2.cib.nodes, h, '172:31')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '183:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '174:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '185:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
-    cluster2 = recounted(cluster2)
+    cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '178:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '189:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:182 */
-export function admitted(cluster: Situation, h: number): Situation {
+/** spec/survival/reaction.mu:193 */
+export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        flagged(flagged(itemAt(cluster2.cib.nodes, h, '183:43'), '#node-unfenced', true), '#device-changed', false),
-        '183:3',
+        withNodeFlag(
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '195:18'), '#node-unfenced', true),
+          '#device-changed',
+          false,
+        ),
+        '194:3',
       ),
     }),
   })
@@ -394,27 +402,27 @@ export function admitted(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:187)
+ * (spec/survival/reaction.mu:202)
  */
-export function succeeded(given2: Situation, h: number, job: Job, survey: Survey): Situation {
-  const history = ownAt(given2, h)
+export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
+  const history = historyAt(given2, h)
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
   const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
-  const cluster = knowing(given2, h, withAgentResult(sorted(history), job, ending, true))
+  const cluster = storeHistory(given2, h, withAgentResult(sorted(history), job, ending, true))
   if (job.task === 'stop') {
-    return withdrawn(cluster, h, job)
+    return withdrawPromotionScore(cluster, h, job)
   }
   if (job.task !== 'start') {
     return cluster
   }
   if (job.type === 'remote') {
-    return connected(cluster, job.name)
+    return connectRemote(cluster, job.name)
   }
   const s = get(survey.services, job.name)
   if (s !== null) {
     if (s.promotable) {
-      return wishing(cluster, h, job)
+      return setPromotionScore(cluster, h, job)
     }
   }
   {
@@ -422,19 +430,19 @@ export function succeeded(given2: Situation, h: number, job: Job, survey: Survey
   }
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:204) */
-export function connected(cluster: Situation, name2: string): Situation {
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:219) */
+export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '206:16')
+    const node = itemAt(cluster2.cib.nodes, h, '221:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
           nodes: replaceAt(
             cluster2.cib.nodes,
             h,
-            flagged(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '208:7',
+            withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
+            '223:7',
           ),
         }),
       })
@@ -445,23 +453,23 @@ export function connected(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative score remains.
- * (spec/survival/reaction.mu:214)
+ * (spec/survival/reaction.mu:229)
  */
-export function withdrawn(cluster: Situation, h: number, job: Job): Situation {
+export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '215:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '230:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '217:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '232:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '215:3',
+        '230:3',
       ),
     }),
   })
@@ -471,24 +479,24 @@ export function withdrawn(cluster: Situation, h: number, job: Job): Situation {
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:226)
+ * (spec/survival/reaction.mu:241)
  */
-export function wishing(cluster: Situation, h: number, job: Job): Situation {
+export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
-  let score: number = usualWish
+  let score: number = defaultPromotionScore
   for (const node of cluster2.cib.nodes.items) {
     score = min(
       concat(
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '229:14',
+      '244:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '231:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '246:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '232:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '247:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -496,13 +504,13 @@ export function wishing(cluster: Situation, h: number, job: Job): Situation {
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '233:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '248:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '234:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '249:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '233:7',
+            '248:7',
           ),
         }),
       })
@@ -514,25 +522,27 @@ export function wishing(cluster: Situation, h: number, job: Job): Situation {
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:243)
+ * (spec/survival/reaction.mu:258)
  */
-export function broke(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
+export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' || truth(merged(cluster.cib.settings, nobody), 'start-failure-is-fatal', true)
   const history = withAgentResult(
-    sorted(ownAt(cluster, h)),
+    sorted(historyAt(cluster, h)),
     job,
     Ending$({ status: 0, code: 1, at: cluster.cib.now, reason: '' }),
     fatal,
   )
-  return knowing(
+  return storeHistory(
     cluster,
     h,
-    fatal ? history : withCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '254:68').threshold)),
+    fatal
+      ? history
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '269:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:258 */
-export function withCount(history: Own, name2: string, count: number): Own {
+/** spec/survival/reaction.mu:273 */
+export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
   })

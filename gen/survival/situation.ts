@@ -64,10 +64,10 @@ const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandt
 const Situation$ = maker<Situation>('cib', 'defects', 'silent', 'away', 'standby', 'maintenance', 'revoked', 'outvoted')
 
 /** The attribute value "1", which also counts as true. */
-export const yes: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
+export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
 /** spec/survival/situation.mu:25 */
-export function situationOf(cib: Cib): Situation {
+export function stateWithoutFaults(cib: Cib): Situation {
   return Situation$({
     cib,
     defects: emptySet<Defect>(),
@@ -82,23 +82,23 @@ export function situationOf(cib: Cib): Situation {
 
 /**
  * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite counts as "remote".
- * (spec/survival/situation.mu:29)
+ * (spec/survival/situation.mu:38)
  */
 export function kindOf(node: NodeEntry): string {
   return isSatellite(node) ? 'remote' : word(merged(take(node.permanent, 1), nobody), '#kind', 'cluster')
 }
 
-/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:33) */
-export function onRing(cib: Cib): SortedSet<number> {
-  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '33:78')) === 'cluster'))
+/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:42) */
+export function ringNodes(cib: Cib): SortedSet<number> {
+  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '42:81')) === 'cluster'))
 }
 
-/** The corosync nodes that are online. (spec/survival/situation.mu:36) */
+/** The corosync nodes that are online. (spec/survival/situation.mu:45) */
 export function members(cib: Cib): SortedSet<number> {
-  return only(onRing(cib), h => isUp(itemAt(cib.nodes, h, '36:70')))
+  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '45:73')))
 }
 
-/** spec/survival/situation.mu:38 */
+/** spec/survival/situation.mu:47 */
 export function isUp(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.member > 0
@@ -107,38 +107,38 @@ export function isUp(node: NodeEntry): boolean {
 
 /**
  * Recomputes quorum and the DC after a membership change. In a cluster of two, each node is quorate alone, as with corosync's
- * `two_node`. (spec/survival/situation.mu:45)
+ * `two_node`. (spec/survival/situation.mu:54)
  */
-export function recounted(cluster: Situation): Situation {
+export function updateQuorumAndDc(cluster: Situation): Situation {
   let cluster2: Situation = cluster
   const up = members(cluster2.cib)
-  const all = size(onRing(cluster2.cib))
+  const all = size(ringNodes(cluster2.cib))
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, { quorate: !cluster2.outvoted && (all === 2 || 2 * size(up) > all) }),
   })
   if (!has(up, cluster2.cib.coordinator ?? -1)) {
     cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { coordinator: first(up) }) })
-    for (const h of onRing(cluster2.cib).items) {
+    for (const h of ringNodes(cluster2.cib).items) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
           nodes: replaceAt(
             cluster2.cib.nodes,
             h,
-            alter(itemAt(cluster2.cib.nodes, h, '52:7'), {
+            alter(itemAt(cluster2.cib.nodes, h, '62:9'), {
               permanent: replaceAt(
-                itemAt(cluster2.cib.nodes, h, '52:7').permanent,
+                itemAt(cluster2.cib.nodes, h, '62:9').permanent,
                 0,
-                alter(itemAt(itemAt(cluster2.cib.nodes, h, '52:7').permanent, 0, '52:7'), {
+                alter(itemAt(itemAt(cluster2.cib.nodes, h, '62:9').permanent, 0, '62:9'), {
                   values: put(
-                    itemAt(itemAt(cluster2.cib.nodes, h, '52:7').permanent, 0, '52:7').values,
+                    itemAt(itemAt(cluster2.cib.nodes, h, '62:9').permanent, 0, '62:9').values,
                     '#is_dc',
-                    said(h === first(up)),
+                    booleanValue(h === first(up)),
                   ),
                 }),
-                '52:7',
+                '62:9',
               ),
             }),
-            '52:7',
+            '62:9',
           ),
         }),
       })
@@ -147,34 +147,34 @@ export function recounted(cluster: Situation): Situation {
   return cluster2
 }
 
-/** spec/survival/situation.mu:57 */
-export function said(truth: boolean): Value {
+/** spec/survival/situation.mu:66 */
+export function booleanValue(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:77 */
-export function lacking(blocks: List<Block>, names: SortedSet<string>): List<Block> {
+/** spec/survival/situation.mu:86 */
+export function withoutAttributes(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
  * Sets or deletes a permanent node attribute. It is set in the first block, which has the built-in attributes and always applies.
- * (spec/survival/situation.mu:80)
+ * (spec/survival/situation.mu:90)
  */
-export function flagged(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {
+export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {
-    permanent: lacking(given2.permanent, setOf<string>([name2])),
-    transient: lacking(given2.transient, setOf<string>([name2])),
+    permanent: withoutAttributes(given2.permanent, setOf<string>([name2])),
+    transient: withoutAttributes(given2.transient, setOf<string>([name2])),
   })
   if (isSet) {
     node = alter(node, {
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '82:14'), {
-          values: put(itemAt(node.permanent, 0, '82:14').values, name2, yes),
+        alter(itemAt(node.permanent, 0, '95:14'), {
+          values: put(itemAt(node.permanent, 0, '95:14').values, name2, valueOne),
         }),
-        '82:14',
+        '95:14',
       ),
     })
   }

@@ -22,7 +22,7 @@ import { type Host, type Replica, type Resource, type Work_, available, promoted
 import { timeoutOf } from '../policy/unpack/failures.ts'
 import { unarmed } from '../policy/unpack/options.ts'
 import { word } from '../policy/values.ts'
-import { type Goal, type Lack, LackShape, lacksOf } from '../survival/lacks.ts'
+import { type Goal, type Lack, LackShape, outagesOf } from '../survival/lacks.ts'
 
 /**
  * The summary of a scheduler run that the search stores: where each resource is active, and which resources are not running.
@@ -116,21 +116,21 @@ export function surveyOf(work: Work_, quiescent: boolean): Survey {
       ),
     ),
     lacks: quiescent && !unarmed(work.options) && size(work.hosts) !== 0
-      ? lacksOf(work, missing(work, services))
+      ? outagesOf(work, missingGoals(work, services))
       : List.of<Lack>(),
   })
 }
 
-/** spec/survival/survey.mu:45 */
+/** spec/survival/survey.mu:46 */
 export function servicesOf(work: Work_): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '48:20')
+    const resource = itemAt(work.resources, r, '49:20')
     if (resource.sort === 'Primitive' && !resource.removed) {
       const known = get(all, resource.name) ?? serviceOf(work, r)
       const hosts = without(
-        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '51:54').online)),
-        passing(resource),
+        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '52:54').online)),
+        migrationDuplicates(resource),
       )
       const key = resource.name
       all = put(
@@ -148,22 +148,22 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
 
 /**
  * The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
- * (spec/survival/survey.mu:62)
+ * (spec/survival/survey.mu:63)
  */
-export function passing(resource: Resource): SortedSet<number> {
+export function migrationDuplicates(resource: Resource): SortedSet<number> {
   const m = resource.migration
   if (m !== null) return setOf<number>([m.target])
   return toSet(resource.dangling)
 }
 
-/** spec/survival/survey.mu:67 */
+/** spec/survival/survey.mu:68 */
 export function serviceOf(work: Work_, r: number): Service {
-  const resource = itemAt(work.resources, r, '68:18')
-  const top = itemAt(work.resources, topOf(work, r), '69:13')
+  const resource = itemAt(work.resources, r, '69:18')
+  const top = itemAt(work.resources, topOf(work, r), '70:13')
   const threshold: number = resource.threshold < infinity ? resource.threshold : 0
   return Service$({
     instance: r,
-    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '73:10').name,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '74:10').name,
     cloned: top.sort === 'Clone',
     promotable: top.promotable,
     auxiliary: resource.device || resource.connects !== null,
@@ -178,8 +178,8 @@ export function serviceOf(work: Work_, r: number): Service {
   })
 }
 
-/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:89) */
-export function missing(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
+/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:90) */
+export function missingGoals(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
       pairs(services).filter(([name2, s]) => (size(s.hosts) === 0 || isStuck(work, s)) && !isSpare(work, s)).map(
@@ -196,30 +196,30 @@ export function missing(work: Work_, services: SortedMap<string, Service>): Sort
 
 /**
  * Whether the resource has failed and is blocked, so that the cluster may not recover it.
- * (spec/survival/survey.mu:102)
+ * (spec/survival/survey.mu:103)
  */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '103:18')
+  const resource = itemAt(work.resources, service.instance, '104:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '107:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '108:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
  * Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
- * its first container represents all of them. (spec/survival/survey.mu:112)
+ * its first container represents all of them. (spec/survival/survey.mu:113)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '113:33').bundle ?? service.instance,
-    '113:18',
+    itemAt(work.resources, service.instance, '114:33').bundle ?? service.instance,
+    '114:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '115:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '116:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '116:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '117:61').container !== service.instance
 }

@@ -2,31 +2,37 @@
 /// receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
 
 use totem/types: Ring, GroupPid, Payload
-use satellite/satellite: Place, Processes, earlier
+use satellite/satellite: SequenceNumber, Processes, precedes
 
 /// The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
 type Directory = { byNode: Processes, byGroup: map<text, set<Node>> }
 
 /// An event for satellites.
-type News =
+type LogEvent as "News" =
   // A delivered message and its recipients. `number` and `firstEpoch` form its `MessageId` if a satellite sent it.
-  | Said(payload: Payload, from: Node, number: int, born: Place?, audience: set<Node>)
+  | GroupDelivery as "Said"(
+    payload: Payload,
+    from: Node,
+    number: int,
+    firstEpoch as "born": SequenceNumber?,
+    audience: set<Node>
+  )
   // The parents have completed their state exchange on a ring.
   | Installed(ring: Ring, members: set<Node>, directory: Directory)
   // A satellite joins a group, and needs that group's membership.
-  | Introduced(satellite: Node, ring: Ring, members: set<Node>, processes: Processes)
+  | JoinSnapshot as "Introduced"(satellite: Node, ring: Ring, members: set<Node>, processes: Processes)
 /// An event with its sequence number.
-type Entry = { place: Place, news: News }
+type Entry = { sequence as "place": SequenceNumber, event as "news": LogEvent }
 
 fn groupsOf(processes: set<GroupPid>): set<text> = { p.group for p in processes }
-fn ownIn(directory: Directory, node: Node): set<GroupPid> = get(directory.byNode, node) ?? {}
+fn processesOf(directory: Directory, node: Node): set<GroupPid> = get(directory.byNode, node) ?? {}
 fn nodesIn(directory: Directory, group: text): set<Node> = get(directory.byGroup, group) ?? {}
 
 /// Replaces a node's processes.
-fn withOwn(directory: Directory, node: Node, processes: set<GroupPid>): Directory {
-  if processes == ownIn(directory, node) { return directory }
+fn withProcesses(directory: Directory, node: Node, processes: set<GroupPid>): Directory {
+  if processes == processesOf(directory, node) { return directory }
   var result = directory
-  for group in groupsOf(ownIn(directory, node)) - groupsOf(processes) {
+  for group in groupsOf(processesOf(directory, node)) - groupsOf(processes) {
     let rest = nodesIn(directory, group) - { node }
     if rest == {} {
       result.byGroup := result.byGroup - { group }
@@ -35,7 +41,11 @@ fn withOwn(directory: Directory, node: Node, processes: set<GroupPid>): Director
     }
   }
   for group in groupsOf(processes) { result.byGroup[group] := nodesIn(directory, group) + { node } }
-  if processes == {} { result.byNode := result.byNode - { node } } else { result.byNode[node] := processes }
+  if processes == {} {
+    result.byNode := result.byNode - { node }
+  } else {
+    result.byNode[node] := processes
+  }
   return result
 }
 
@@ -55,7 +65,7 @@ fn within(processes: set<GroupPid>, groups: set<text>): set<GroupPid> =
 fn byGroups(directory: Directory, satellites: set<Node>): map<set<text>, set<Node>> {
   var partition: map<set<text>, set<Node>> = {}
   for s in satellites {
-    let groups = groupsOf(ownIn(directory, s))
+    let groups = groupsOf(processesOf(directory, s))
     partition[groups] := (get(partition, groups) ?? {}) + { s }
   }
   return partition
@@ -70,29 +80,29 @@ fn groupOf(payload: Payload): text? = match payload {
 }
 
 /// Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
-fn carried(payload: Payload): bool = groupOf(payload) is Some(_) or payload is Note(_)
+fn isRelayed(payload: Payload): bool = groupOf(payload) is Some(_) or payload is Note(_)
 
 /// The payload size of an event, in bytes. Events without a body count as 0.
-fn weightOf(event: News): int = match event {
-  Said(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
-  Said(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes
+fn weightOf(event: LogEvent): int = match event {
+  GroupDelivery(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
+  GroupDelivery(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes
   _ => 0
 }
 
 /// The number of entries up to and including `sequence`, by binary search.
-fn countUpTo(entries: list<Entry>, sequence: Place): int {
+fn countUpTo(entries: list<Entry>, sequence: SequenceNumber): int {
   var low = 0
   var high = size(entries)
   while low < high limit 64 {
     let middle = (low + high) div 2
-    if earlier(sequence, entries[middle].place) { high := middle } else { low := middle + 1 }
+    if precedes(sequence, entries[middle].sequence) { high := middle } else { low := middle + 1 }
   }
   return low
 }
 
 /// Whether the satellite is a recipient of the event.
-fn isFor(event: News, satellite: Node): bool = match event {
-  Said(_, _, _, _, audience) => satellite in audience
+fn isFor(event: LogEvent, satellite: Node): bool = match event {
+  GroupDelivery(_, _, _, _, audience) => satellite in audience
   Installed(_, _, _) => true
-  Introduced(joiner, _, _, _) => joiner == satellite
+  JoinSnapshot(joiner, _, _, _) => joiner == satellite
 }

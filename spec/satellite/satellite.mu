@@ -27,10 +27,10 @@ use votequorum/messages: RingQuorum
 /// A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
 /// membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the
 /// lowest id among the nodes that delivered the same messages.
-type Place = { ring: Ring, index: int, part: Node? }
+type SequenceNumber as "Place" = { ring: Ring, index: int, part: Node? }
 
 /// A message from a satellite's processes. `number` counts from 1 in each incarnation of the satellite.
-type Saying = { number: int, payload: Payload }
+type NumberedMessage as "Saying" = { number: int, payload: Payload }
 
 /// The processes that are in groups, by node.
 type Processes = map<Node, set<GroupPid>>
@@ -38,40 +38,56 @@ type Processes = map<Node, set<GroupPid>>
 /// The state of a satellite's outgoing messages. `firstEpoch` is the first epoch of this incarnation, which identifies it even if the
 /// stored counter `incarnation` was lost. All messages up to number `acknowledged` have been delivered back. `changes` lists the joins
 /// and leaves among the rest.
-type Debt = { born: Place, settled: int, changes: list<Saying> }
+type OutboxState as "Debt" = {
+  firstEpoch as "born": SequenceNumber,
+  acknowledged as "settled": int,
+  changes: list<NumberedMessage>
+}
 
 /// The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
 /// restarted since. Receivers recognise the duplicate by this id.
-type Stamp = { born: Place, number: int }
+type MessageId as "Stamp" = { firstEpoch as "born": SequenceNumber, number: int }
 
 // ------------------------------------------------------------------ between a parent and a satellite
 
 /// From a parent: it has claimed the satellite. `epoch` is the sequence number of the claim, and identifies the session.
-message Hello(bond: Place)
+message Hello(epoch as "bond": SequenceNumber)
 /// To the parent: the satellite accepts the epoch. `incarnation` is its incarnation number, `last` is the sequence number up to which it
 /// has received everything, and `processes` lists its processes.
-message Welcome(bond: Place, life: int, last: Place?, own: set<GroupPid>)
+message Welcome(
+  epoch as "bond": SequenceNumber,
+  incarnation as "life": int,
+  last: SequenceNumber?,
+  processes as "own": set<GroupPid>
+)
 /// To a parent: its epoch is refused or superseded.
-message Taken(bond: Place)
+message SessionRefused as "Taken"(epoch as "bond": SequenceNumber)
 /// From the parent: a delivered message. `number` is the `NumberedMessage`'s number if a satellite sent it, and otherwise 0.
-message Down(place: Place, payload: Payload, from: Node, number: int)
+message Downstream as "Down"(sequence as "place": SequenceNumber, payload: Payload, from: Node, number: int)
 /// From the parent: a snapshot of the ring and of the satellite's groups at `sequence`. The satellite's own messages up to number
 /// `deliveredUpTo` have been delivered. `gap`: the satellite has missed events before `sequence`.
-message Roster(place: Place, ring: Ring, members: set<Node>, processes: Processes, told: int, gap: bool)
+message GroupSnapshot as "Roster"(
+  sequence as "place": SequenceNumber,
+  ring: Ring,
+  members: set<Node>,
+  processes: Processes,
+  deliveredUpTo as "told": int,
+  gap: bool
+)
 /// From the parent: there are no further events for the satellite up to `sequence`.
-message Mark(place: Place)
+message Watermark as "Mark"(sequence as "place": SequenceNumber)
 /// From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
 message Release
 /// To the parent: a message to multicast.
-message Up(saying: Saying)
+message Upstream as "Up"(numbered as "saying": NumberedMessage)
 /// To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
-message Owes(debt: Debt)
+message OutboxReport as "Owes"(outbox as "debt": OutboxState)
 /// To the parent: the satellite is shutting down.
 message Leaving
 /// From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
-message Relayed(place: Place, payload: Payload, from: Node, stamp: Stamp)
+message Relayed(sequence as "place": SequenceNumber, payload: Payload, from: Node, messageId as "stamp": MessageId)
 /// To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
-message Ahead(bond: Place, reached: Place)
+message StaleEpoch as "Ahead"(epoch as "bond": SequenceNumber, reached: SequenceNumber)
 
 /// At either end: the connection to `peer` broke, or could not be established.
 signal Lost(peer: Node)
@@ -79,16 +95,16 @@ signal Lost(peer: Node)
 // ------------------------------------------------------------------ signals of a satellite
 
 /// The satellite has accepted a parent.
-signal Attached(parent: Node, bond: Place)
+signal Attached(parent: Node, epoch as "bond": SequenceNumber)
 /// The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition.
 signal Detached
 /// The quorum state for local clients. It needs no message of its own, since only a quorate parent claims a satellite or sends it a
 /// ring.
 signal QuorumForwarded(verdict: RingQuorum)
 /// The satellite has received all its events up to this sequence number.
-signal Reached(place: Place)
+signal Reached(sequence as "place": SequenceNumber)
 /// The events between the last delivery and this sequence number are permanently lost to this satellite.
-signal Missed(place: Place)
+signal Missed(sequence as "place": SequenceNumber)
 /// From the runtime: the daemon is about to stop.
 signal LeaveParent
 /// The answer to `LeaveParent`: the ring has been informed, or cannot be.
@@ -115,18 +131,18 @@ signal OlderParent(node: Node)
 /// From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
 signal SatellitesReloaded(satellites: map<Node, list<Node>>)
 /// An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
-type Steering =
+type SatelliteCommand as "Steering" =
   | MoveSatellite(satellite: Node, parent: Node)
   | DrainParent(parent: Node)
   | UndrainParent(parent: Node)
   | Rebalance
 /// Submits an operator's command.
-signal SteerSatellites(request: int, steering: Steering)
+signal SteerSatellites(request: int, command as "steering": SatelliteCommand)
 /// The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
 signal SatellitesSteered(request: int, moving: set<Node>, refusal: text?)
 
 /// The order of sequence numbers: by ring id, then by index.
-fn earlier(one: Place, other: Place): bool =
+fn precedes(one: SequenceNumber, other: SequenceNumber): bool =
   if one.ring.seq != other.ring.seq then one.ring.seq < other.ring.seq
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
@@ -138,23 +154,23 @@ fn asDelivered(payload: Payload): Payload = match payload {
 }
 
 /// Applies a join or leave to a node's set of processes.
-fn changed(processes: set<GroupPid>, payload: Payload): set<GroupPid> = match payload {
+fn withJoinOrLeave(processes: set<GroupPid>, payload: Payload): set<GroupPid> = match payload {
   ProcJoin(group, pid) => processes + { GroupPid(group: group, pid: pid) }
   ProcLeave(group, pid, _) => processes - { GroupPid(group: group, pid: pid) }
   _ => processes
 }
 
-fn isChange(payload: Payload): bool = payload is ProcJoin(_, _) or payload is ProcLeave(_, _, _)
+fn isJoinOrLeave(payload: Payload): bool = payload is ProcJoin(_, _) or payload is ProcLeave(_, _, _)
 
 /// Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
 /// they may have been undone since.
-fn isRepeated(previous: Stamp?, messageId: Stamp, payload: Payload): bool = match previous {
-  Some(old) => old.born == messageId.born and messageId.number <= old.number and not isChange(payload)
+fn isDuplicate(previous: MessageId?, messageId: MessageId, payload: Payload): bool = match previous {
+  Some(old) => old.firstEpoch == messageId.firstEpoch and messageId.number <= old.number and not isJoinOrLeave(payload)
   None => false
 }
 /// The id to remember after a delivery.
-fn furthest(previous: Stamp?, messageId: Stamp): Stamp = match previous {
-  Some(old) where old.born == messageId.born and old.number > messageId.number => old
+fn laterId(previous: MessageId?, messageId: MessageId): MessageId = match previous {
+  Some(old) where old.firstEpoch == messageId.firstEpoch and old.number > messageId.number => old
   _ => messageId
 }
 
@@ -163,80 +179,82 @@ machine Satellite {
   phases Alone, Bound
   durable {
     /// The incarnation number, incremented at each start.
-    life: int = 0
+    incarnation as "life": int = 0
     /// The latest accepted epoch. No earlier one is accepted, even after a restart.
-    bond: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
+    sessionEpoch as "bond": SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0, part: None)
   }
   state {
     /// The current parent.
     parent: Node? = None
     /// The latest sequence number received from a parent; `None` until the first `GroupSnapshot`.
-    last: Place? = None
+    last: SequenceNumber? = None
     /// The ring in the last `GroupSnapshot`.
     latest: Ring = Ring(rep: self, seq: 0)
     /// The members of that ring.
     members: set<Node> = {}
     /// This satellite's processes that are in groups.
-    own: set<GroupPid> = {}
+    ownProcesses as "own": set<GroupPid> = {}
     /// The number of the last message that its processes sent.
     count: int = 0
     /// Its messages that have not been delivered back yet, oldest first.
-    owed: list<Saying> = []
+    outbox as "owed": list<NumberedMessage> = []
     /// The first epoch of this incarnation.
-    born: Place? = None
+    firstEpoch as "born": SequenceNumber? = None
     /// For each satellite, the latest of its messages that was delivered here, to suppress duplicates.
-    heard: map<Node, Stamp> = {}
+    deliveredIds as "heard": map<Node, MessageId> = {}
     /// The satellite is shutting down, and accepts no new parent.
     leaving: bool = false
   }
   /// Limits the wait for an answer to `Leaving`. The parent may be in a membership change, or too old to know that message.
-  timer farewell = 2s
+  timer leaveTimeout as "farewell" = 2s
 
-  on start { life := life + 1 }
+  on start { incarnation := incarnation + 1 }
 
-  on Hello(bond: theirs) from peer {
-    let reached = if earlier(bond, last ?? bond) then last ?? bond else bond
+  on Hello(epoch: theirs) from peer {
+    let reached = if precedes(sessionEpoch, last ?? sessionEpoch) then last ?? sessionEpoch else sessionEpoch
     let other = if parent == Some(peer) then None else parent
-    if earlier(reached, theirs) and not leaving {
+    if precedes(reached, theirs) and not leaving {
       // If two partitions are quorate, the previous parent has no other way to learn that it has lost the satellite.
-      if other != None { send Taken(bond: bond) to other ?? peer }
-      bond := theirs
+      if other != None { send SessionRefused(epoch: sessionEpoch) to other ?? peer }
+      sessionEpoch := theirs
       // Quorum is reported at once if the ring is unchanged, and otherwise with the next `GroupSnapshot`.
-      if parent == None and theirs.ring == latest { forward(true) }
+      if parent == None and theirs.ring == latest { reportQuorum(true) }
       parent := Some(peer)
       become Bound
-      let acknowledged = if owed == [] then count else owed[0].number - 1
-      let changes = [s for s in owed where isChange(s.payload)]
-      born := Some(born ?? theirs)
-      send Owes(debt: Debt(born: born ?? theirs, settled: acknowledged, changes: changes)) to peer
-      send Welcome(bond: theirs, life: life, last: last, own: own) to peer
-      emit Attached(parent: peer, bond: theirs)
-      for numbered in owed { say(numbered) }
+      let acknowledged = if outbox == [] then count else outbox[0].number - 1
+      let changes = [s for s in outbox where isJoinOrLeave(s.payload)]
+      firstEpoch := Some(firstEpoch ?? theirs)
+      send OutboxReport(
+        outbox: OutboxState(firstEpoch: firstEpoch ?? theirs, acknowledged: acknowledged, changes: changes)
+      ) to peer
+      send Welcome(epoch: theirs, incarnation: incarnation, last: last, processes: ownProcesses) to peer
+      emit Attached(parent: peer, epoch: theirs)
+      for numbered in outbox { sendUpstream(numbered) }
     } else {
-      if other == None and not leaving { send Ahead(bond: theirs, reached: reached) to peer }
-      send Taken(bond: theirs) to peer
+      if other == None and not leaving { send StaleEpoch(epoch: theirs, reached: reached) to peer }
+      send SessionRefused(epoch: theirs) to peer
     }
   }
 
   on Release from peer in Bound {
     when parent == Some(peer) else "the peer is not the current parent"
-    leave()
+    detach()
   }
   ignore Release in Alone because "it is free"
   on Lost(peer) in Bound {
     when parent == Some(peer) else "the peer is not the current parent"
-    leave()
+    detach()
   }
   ignore Lost in Alone because "it is free"
 
   /// Ends the session, and reports the loss of quorum to local clients.
-  routine leave() {
+  routine detach() {
     parent := None
     become Alone
     emit Detached
-    forward(false)
-    if armed(farewell) {
-      cancel farewell
+    reportQuorum(false)
+    if armed(leaveTimeout) {
+      cancel leaveTimeout
       emit ParentLeft
     }
   }
@@ -247,14 +265,14 @@ machine Satellite {
     match parent {
       Some(p) => {
         send Leaving to p
-        arm farewell
+        arm leaveTimeout
       }
       None => emit ParentLeft
     }
   }
-  on farewell { emit ParentLeft }
+  on leaveTimeout { emit ParentLeft }
 
-  routine forward(quorate: bool) {
+  routine reportQuorum(quorate: bool) {
     emit QuorumForwarded(verdict: RingQuorum(ring: latest, members: members, quorate: quorate))
   }
 
@@ -266,65 +284,65 @@ machine Satellite {
       ShutdownNode => emit Deliver(payload, from: self)
       ReloadConfig => emit Deliver(payload, from: self)
       KillNode(_, _) => ignore "a satellite may not kill other nodes"
-      _ => owe(payload)
+      _ => enqueue(payload)
     }
   }
 
   /// Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
-  routine owe(payload: Payload) {
+  routine enqueue(payload: Payload) {
     count := count + 1
-    let numbered = Saying(number: count, payload: asDelivered(payload))
-    owed := append(owed, numbered)
-    say(numbered)
+    let numbered = NumberedMessage(number: count, payload: asDelivered(payload))
+    outbox := append(outbox, numbered)
+    sendUpstream(numbered)
   }
 
   /// Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
-  routine say(numbered: Saying) {
+  routine sendUpstream(numbered: NumberedMessage) {
     when parent is Some(p) and last is Some(_) else "the message waits for a parent and its first snapshot"
-    send Up(numbered) to p
+    send Upstream(numbered) to p
   }
 
   // ---------------------------------------------------------------- incoming events
 
-  on Down(place: sequence, payload, from, number) from peer in Bound {
+  on Downstream(sequence, payload, from, number) from peer in Bound {
     when parent == Some(peer) else "the peer is not the current parent"
     last := Some(sequence)
     emit Reached(sequence)
-    if from == self { settle(payload, number) }
+    if from == self { acknowledge(payload, number) }
     emit Deliver(payload, from: from)
   }
-  on Relayed(place: sequence, payload, from, stamp: messageId) from peer in Bound {
+  on Relayed(sequence, payload, from, messageId) from peer in Bound {
     when parent == Some(peer) else "the peer is not the current parent"
     last := Some(sequence)
     emit Reached(sequence)
-    when not isRepeated(get(heard, from), messageId, payload) else "the message was delivered before a gap"
-    heard[from] := furthest(get(heard, from), messageId)
-    if from == self { settle(payload, messageId.number) }
+    when not isDuplicate(get(deliveredIds, from), messageId, payload) else "the message was delivered before a gap"
+    deliveredIds[from] := laterId(get(deliveredIds, from), messageId)
+    if from == self { acknowledge(payload, messageId.number) }
     emit Deliver(payload, from: from)
   }
-  ignore Down, Relayed in Alone because "the satellite has no parent"
+  ignore Downstream, Relayed in Alone because "the satellite has no parent"
 
   /// Handles one of this satellite's own messages that has been delivered back.
-  routine settle(payload: Payload, number: int) {
-    owed := [s for s in owed where s.number != number]
-    own := changed(own, payload)
+  routine acknowledge(payload: Payload, number: int) {
+    outbox := [s for s in outbox where s.number != number]
+    ownProcesses := withJoinOrLeave(ownProcesses, payload)
   }
 
-  on Mark(place: sequence) from peer in Bound {
+  on Watermark(sequence) from peer in Bound {
     when parent == Some(peer) else "the peer is not the current parent"
     last := Some(sequence)
   }
-  ignore Mark in Alone because "the satellite has no parent"
+  ignore Watermark in Alone because "the satellite has no parent"
 
   /// Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
-  on Roster(place: sequence, ring, members: all, processes, told: deliveredUpTo, gap) from peer in Bound {
+  on GroupSnapshot(sequence, ring, members: all, processes, deliveredUpTo, gap) from peer in Bound {
     when parent == Some(peer) else "the peer is not the current parent"
     last := Some(sequence)
     if gap { emit Missed(sequence) }
     // These messages were delivered elsewhere already. With a gap, events may be missing both before and after each of them.
-    for numbered in owed {
+    for numbered in outbox {
       if numbered.number <= deliveredUpTo {
-        settle(numbered.payload, numbered.number)
+        acknowledge(numbered.payload, numbered.number)
         emit Deliver(payload: numbered.payload, from: self)
         if gap { emit Missed(sequence) }
       }
@@ -339,9 +357,9 @@ machine Satellite {
     members := all
     for n, theirs in processes { emit Deliver(payload: JoinList(theirs), from: n) }
     emit Activate(service: 2)
-    forward(true)
+    reportQuorum(true)
     if fresh { emit SyncDone(ring) }
-    for numbered in owed { say(numbered) }
+    for numbered in outbox { sendUpstream(numbered) }
   }
-  ignore Roster in Alone because "the satellite has no parent"
+  ignore GroupSnapshot in Alone because "the satellite has no parent"
 }

@@ -13,11 +13,11 @@ use groups/views: Views
 use groups/view-filter: ViewFilter
 use satellite/satellite: Satellite
 use satellite/parent: Parent
-use satellite/messages: Word, Tell, Told
+use satellite/messages: ParentMessage, ParentMulticast, ParentDeliver
 
 /// Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes.
-extern fn written(word: Word): text
-extern fn read(body: text): list<Word>
+extern fn written(word: ParentMessage): text
+extern fn read(body: text): list<ParentMessage>
 extern fn sizeOf(body: text): int
 
 /// The process group of the parents' messages. No process joins it, so corosync orders its messages but delivers them to no client.
@@ -25,13 +25,13 @@ const parents: text = "muster-satellites"
 
 /// Carries the messages between parents as CPG multicasts.
 machine ParentWords {
-  on Tell(word: content) {
+  on ParentMulticast(content) {
     let body = written(content)
     emit Multicast(payload: GroupMcast(group: parents, pid: 1, body: body, size: sizeOf(body)))
   }
   on Deliver(payload, from: peer) {
     when payload is GroupMcast(group, _, body, _) and group == parents else "the message is not for the parents' group"
-    for content in read(body) { emit Told(content, from: peer) }
+    for content in read(body) { emit ParentDeliver(content, from: peer) }
   }
 }
 

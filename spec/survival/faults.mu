@@ -8,8 +8,9 @@ use policy/unpack/options: optionsOf
 use policy/scores: infinity
 use policy/values: Block
 use survival/fencer: Fencer
-use survival/reaction: knowing, ownAt, withCount
-use survival/situation: Defect, Situation, flagged, isUp, kindOf, lacking, members, onRing, recounted, situationOf, yes
+use survival/reaction: storeHistory, historyAt, withFailCount
+use survival/situation: Defect, ClusterState, withNodeFlag, isUp, kindOf, withoutAttributes, members, ringNodes,
+  updateQuorumAndDc, stateWithoutFaults, valueOne
 use survival/survey: Service, Survey
 
 type Event =
@@ -34,10 +35,10 @@ type Event =
   | FailuresExpire
 
 /// The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
-type Site = { fencer: Fencer, attributes: list<list<Block>> }
+type FixedSetup as "Site" = { fencer: Fencer, attributes: list<list<Block>> }
 
 /// The faults that can occur in this state, limited to the given nodes, resources and fence devices.
-fn faultsAt(cluster: Situation, survey: Survey, hosts: set<int>, names: set<text>, devices: set<text>): list<Event> {
+fn faultsAt(cluster: ClusterState, survey: Survey, hosts: set<int>, names: set<text>, devices: set<text>): list<Event> {
   let up = members(cluster.cib)
   let losable = survey.available + up - (if size(up) > 1 then {} else up)
   var all: list<Event> = [NodeLost(host: h) for h in hosts & losable]
@@ -49,7 +50,7 @@ fn faultsAt(cluster: Situation, survey: Survey, hosts: set<int>, names: set<text
   }
   all := all + [Maintenance(host: h) for h in hosts & survey.available]
   all := all + [TicketLost(ticket: t) for t in ticketsOf(cluster.cib) & keys(cluster.cib.tickets)]
-  all := all + [DeviceSilent(device: d) for d in devices - cluster.silent]
+  all := all + [DeviceSilent(device: d) for d in devices - cluster.unresponsive]
   return if cluster.cib.quorate and size(up) > 1 then append(all, QuorumLost) else all
 }
 
@@ -63,12 +64,12 @@ fn failuresOf(name: text, h: int, service: Service): list<Event> {
 }
 
 /// The repairs that can occur in this state.
-fn repairsAt(cluster: Situation, survey: Survey): list<Event> {
-  var all: list<Event> = [NodeBack(host: h) for h in cluster.away]
+fn repairsAt(cluster: ClusterState, survey: Survey): list<Event> {
+  var all: list<Event> = [NodeBack(host: h) for h in cluster.lostNodes]
   all := all + [StandbyOver(host: h) for h in cluster.standby] + [MaintenanceOver(host: h) for h in cluster.maintenance]
   all := all + [TicketBack(ticket: t) for t in cluster.revoked]
-  if cluster.outvoted { all := append(all, QuorumBack) }
-  return if expiring(cluster, survey) == {} then all else append(all, FailuresExpire)
+  if cluster.quorumLost { all := append(all, QuorumBack) }
+  return if expiringResources(cluster, survey) == {} then all else append(all, FailuresExpire)
 }
 
 fn isRepair(event: Event): bool =
@@ -80,21 +81,23 @@ fn isRepair(event: Event): bool =
     or event == FailuresExpire
 
 /// The state directly after an event, before the cluster reacts.
-fn befallen(cluster: Situation, survey: Survey, setup: Site, event: Event): Situation = match event {
+fn applyEvent(cluster: ClusterState, survey: Survey, setup: FixedSetup, event: Event): ClusterState = match event {
   NodeLost(h) =>
-    if h in onRing(cluster.cib) then parted(cluster, members(cluster.cib) - { h }) else disconnected(cluster, survey, h)
-  NodeBack(h) => returned(cluster, setup, h)
-  Standby(h) => marked(cluster with { standby: cluster.standby + { h } }, h, "standby", true)
-  StandbyOver(h) => marked(cluster with { standby: cluster.standby - { h } }, h, "standby", false)
-  Maintenance(h) => marked(cluster with { maintenance: cluster.maintenance + { h } }, h, "maintenance", true)
-  MaintenanceOver(h) => marked(cluster with { maintenance: cluster.maintenance - { h } }, h, "maintenance", false)
-  Fails(name, h) => crashed(cluster, name, h)
-  KeepsFailing(name, h, times) => knowing(cluster, h, withCount(ownAt(crashed(cluster, name, h), h), name, times))
-  CannotStart(name, h) => crashed(broken(cluster, name, { h }, "start"), name, h)
-  CannotStop(name, h) => crashed(broken(cluster, name, { h }, "stop"), name, h)
-  FailuresExpire => cleaned(cluster, expiring(cluster, survey))
-  QuorumLost => recounted(cluster with { outvoted: true })
-  QuorumBack => recounted(cluster with { outvoted: false })
+    if h in ringNodes(cluster.cib) then partitionOf(cluster, members(cluster.cib) - { h })
+    else disconnectNode(cluster, survey, h)
+  NodeBack(h) => rejoinNode(cluster, setup, h)
+  Standby(h) => setNodeFlag(cluster with { standby: cluster.standby + { h } }, h, "standby", true)
+  StandbyOver(h) => setNodeFlag(cluster with { standby: cluster.standby - { h } }, h, "standby", false)
+  Maintenance(h) => setNodeFlag(cluster with { maintenance: cluster.maintenance + { h } }, h, "maintenance", true)
+  MaintenanceOver(h) => setNodeFlag(cluster with { maintenance: cluster.maintenance - { h } }, h, "maintenance", false)
+  Fails(name, h) => failMonitor(cluster, name, h)
+  KeepsFailing(name, h, times) =>
+    storeHistory(cluster, h, withFailCount(historyAt(failMonitor(cluster, name, h), h), name, times))
+  CannotStart(name, h) => failMonitor(withDefect(cluster, name, { h }, "start"), name, h)
+  CannotStop(name, h) => failMonitor(withDefect(cluster, name, { h }, "stop"), name, h)
+  FailuresExpire => cleanUpResources(cluster, expiringResources(cluster, survey))
+  QuorumLost => updateQuorumAndDc(cluster with { quorumLost: true })
+  QuorumBack => updateQuorumAndDc(cluster with { quorumLost: false })
   TicketLost(t) =>
     cluster with { revoked: cluster.revoked + { t }, cib: cluster.cib with { tickets: cluster.cib.tickets - { t } } }
   TicketBack(t) =>
@@ -102,16 +105,18 @@ fn befallen(cluster: Situation, survey: Survey, setup: Site, event: Event): Situ
       revoked: cluster.revoked - { t },
       cib: cluster.cib with { tickets: cluster.cib.tickets + { t: false } }
     }
-  DeviceSilent(d) => cluster with { silent: cluster.silent + { d } }
+  DeviceSilent(d) => cluster with { unresponsive: cluster.unresponsive + { d } }
 }
 
 // ------------------------------------------------------------------ initial states of the search
 
 /// The cluster as its CIB records it, with all pending operations completed.
-fn asRecorded(cib: Cib): Situation =
-  situationOf(
-    cib with { nodes: [rested(n) for n in cib.nodes] }
-  ) with { silent: { r.name for r in cib.resources where r.class == "stonith" and failedEverywhere(cib, r.name) } }
+fn asRecorded(cib: Cib): ClusterState =
+  stateWithoutFaults(
+    cib with { nodes: [withPendingCompleted(n) for n in cib.nodes] }
+  ) with {
+    unresponsive: { r.name for r in cib.resources where r.class == "stonith" and failedEverywhere(cib, r.name) }
+  }
 
 /// Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
 fn failedEverywhere(cib: Cib, name: text): bool =
@@ -119,39 +124,39 @@ fn failedEverywhere(cib: Cib, name: text): bool =
     and forall h in members(cib): exists f in cib.nodes[h].failures: f.name == name and f.count >= infinity
 
 /// Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
-fn gathered(inout cluster: Situation, setup: Site) {
+fn bringAllUp(inout cluster: ClusterState, setup: FixedSetup) {
   let satellites = { h for h in indices(cluster.cib.nodes) where isSatellite(cluster.cib.nodes[h]) }
-  for h in onRing(cluster.cib) + satellites {
-    if not isUp(cluster.cib.nodes[h]) { returned(cluster, setup, h) }
+  for h in ringNodes(cluster.cib) + satellites {
+    if not isUp(cluster.cib.nodes[h]) { rejoinNode(cluster, setup, h) }
   }
-  for h in onRing(cluster.cib) + satellites {
-    let transient = lacking(cluster.cib.nodes[h].transient + setup.attributes[h], { "shutdown", "terminate" })
-    cluster.cib.nodes[h] := asOnline(cluster.cib.nodes[h], ownAt(cluster, h) with { transient: transient })
+  for h in ringNodes(cluster.cib) + satellites {
+    let transient = withoutAttributes(cluster.cib.nodes[h].transient + setup.attributes[h], { "shutdown", "terminate" })
+    cluster.cib.nodes[h] := asOnline(cluster.cib.nodes[h], historyAt(cluster, h) with { transient: transient })
   }
   cluster.cib.tickets := { t: false for t in ticketsOf(cluster.cib) }
   cluster.cib.panics := true
-  recounted(cluster)
+  updateQuorumAndDc(cluster)
 }
 
 /// The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
 /// `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
-fn confined(cluster: Situation, other: Cib): Situation {
+fn withConfiguration(cluster: ClusterState, other: Cib): ClusterState {
   let removed = { r.name for r in cluster.cib.resources } - { r.name for r in other.resources }
   let lostDevices = optionsOf(cluster.cib).devices and not optionsOf(other).devices
-  let watchdog = Block(rule: Known(holds: true), values: { "have-watchdog": yes })
+  let watchdog = Block(rule: Known(holds: true), values: { "have-watchdog": valueOne })
   return cluster with {
     cib: cluster.cib with {
       settings: if lostDevices then [watchdog] + other.settings else other.settings,
       resourceDefaults: other.resourceDefaults,
       resources: other.resources,
       constraints: other.constraints,
-      nodes: [unaware(n, removed) for n in cluster.cib.nodes]
+      nodes: [withoutResources(n, removed) for n in cluster.cib.nodes]
     }
   }
 }
 
 /// Removes the failures, promotion scores and history of these resources from a node.
-fn unaware(node: NodeEntry, names: set<text>): NodeEntry =
+fn withoutResources(node: NodeEntry, names: set<text>): NodeEntry =
   node with {
     failures: [f for f in node.failures where f.name not in names],
     promotions: [p for p in node.promotions where p.name not in names],
@@ -175,83 +180,87 @@ fn ticketsOf(cib: Cib): set<text> {
 
 /// Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
 /// operations that the search adds, and the order of the history is sufficient.
-fn rested(node: NodeEntry): NodeEntry = match node.peer {
+fn withPendingCompleted(node: NodeEntry): NodeEntry = match node.peer {
   Some(p) =>
     node with {
-      peer: Some(p with { histories: [h with { outcomes: [over(o) for o in h.outcomes] } for h in p.histories] })
+      peer: Some(p with { histories: [h with { outcomes: [asCompleted(o) for o in h.outcomes] } for h in p.histories] })
     }
   None => node
 }
-fn over(o: Outcome): Outcome =
+fn asCompleted(o: Outcome): Outcome =
   if o.status == -1 then o with { status: 0, code: max(o.expected, 0), call: 0 } else o with { call: 0 }
 
 // ------------------------------------------------------------------ nodes
 
 /// The cluster as the partition `side` sees it, once it has lost all other members.
-fn parted(given: Situation, side: set<int>): Situation {
+fn partitionOf(given: ClusterState, side: set<int>): ClusterState {
   let others = members(given.cib) - side
-  var cluster = given with { away: given.away + others }
+  var cluster = given with { lostNodes: given.lostNodes + others }
   for h in others { cluster.cib.nodes[h] := asLost(cluster.cib.nodes[h]) }
-  return recounted(cluster)
+  return updateQuorumAndDc(cluster)
 }
 
 /// Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
-fn disconnected(inout cluster: Situation, survey: Survey, h: int) {
+fn disconnectNode(inout cluster: ClusterState, survey: Survey, h: int) {
   let node = cluster.cib.nodes[h]
   // A satellite has no connection resource, so it is lost in the same way as a member.
   if isSatellite(node) {
     cluster.cib.nodes[h] := asLost(node)
-    cluster := cluster with { away: cluster.away + { h } }
+    cluster := cluster with { lostNodes: cluster.lostNodes + { h } }
     return
   }
   for name, service in survey.services & { node.name } {
-    for n in service.hosts { cluster := crashed(cluster, name, n) }
+    for n in service.hosts { cluster := failMonitor(cluster, name, n) }
   }
   if not optionsOf(cluster.cib).fencing { cluster.cib.nodes[h] := asFenced(node) }
   cluster :=
     if kindOf(node) == "remote"
-      then broken(cluster with { away: cluster.away + { h } }, node.name, onRing(cluster.cib), "start")
+      then withDefect(cluster with { lostNodes: cluster.lostNodes + { h } }, node.name, ringNodes(cluster.cib), "start")
     else cluster
 }
 
 /// Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
-fn returned(inout cluster: Situation, setup: Site, h: int) {
+fn rejoinNode(inout cluster: ClusterState, setup: FixedSetup, h: int) {
   let node = cluster.cib.nodes[h]
-  cluster.away := cluster.away - { h }
+  cluster.lostNodes := cluster.lostNodes - { h }
   cluster.defects := { d for d in cluster.defects where d.host != h and d.name != node.name }
   cluster.cib.nodes[h] := asOnline(
     node with { promotions: [] },
     emptyHistory with {
-      transient: lacking(setup.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" })
+      transient: withoutAttributes(setup.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" })
     }
   )
-  if kindOf(node) == "cluster" { recounted(cluster) } else { cleaned(cluster, { node.name }) }
+  if kindOf(node) == "cluster" {
+    updateQuorumAndDc(cluster)
+  } else {
+    cleanUpResources(cluster, { node.name })
+  }
 }
 
-fn marked(inout cluster: Situation, h: int, name: text, isSet: bool) {
-  cluster.cib.nodes[h] := flagged(cluster.cib.nodes[h], name, isSet)
+fn setNodeFlag(inout cluster: ClusterState, h: int, name: text, isSet: bool) {
+  cluster.cib.nodes[h] := withNodeFlag(cluster.cib.nodes[h], name, isSet)
 }
 
 // ------------------------------------------------------------------ resources
 
 /// Makes an operation of a resource fail on these nodes from now on.
-fn broken(cluster: Situation, name: text, hosts: set<int>, task: text): Situation =
+fn withDefect(cluster: ClusterState, name: text, hosts: set<int>, task: text): ClusterState =
   cluster with { defects: cluster.defects + { Defect(name: name, host: h, task: task) for h in hosts } }
 
 /// The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
 fn monitorOf(
-  cluster: Situation,
+  cluster: ClusterState,
   name: text,
   h: int
-): Job? = match first([one for one in ownAt(cluster, h).histories where one.name == name and runs(one.outcomes)]) {
+): Job? = match first([one for one in historyAt(cluster, h).histories where one.name == name and runs(one.outcomes)]) {
   Some(history) => match last([o for o in history.outcomes where o.interval > 0 and not o.latest and o.expected != 7]) {
-    Some(o) => Some(monitoring(history, o.interval, max(0, o.expected)))
-    None => if history.type == "remote" then Some(monitoring(history, 30_000, 0)) else None
+    Some(o) => Some(monitorOperation(history, o.interval, max(0, o.expected)))
+    None => if history.type == "remote" then Some(monitorOperation(history, 30_000, 0)) else None
   }
   None => None
 }
 
-fn monitoring(of: History, interval: int, expected: int): Job =
+fn monitorOperation(of: History, interval: int, expected: int): Job =
   Job(
     notifies: None,
     name: of.name,
@@ -266,13 +275,13 @@ fn monitoring(of: History, interval: int, expected: int): Job =
   )
 
 /// Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
-fn crashed(cluster: Situation, name: text, h: int): Situation = match monitorOf(cluster, name, h) {
+fn failMonitor(cluster: ClusterState, name: text, h: int): ClusterState = match monitorOf(cluster, name, h) {
   Some(job) =>
-    knowing(
+    storeHistory(
       cluster,
       h,
       withAgentResult(
-        sorted(ownAt(cluster, h)),
+        sorted(historyAt(cluster, h)),
         job,
         AgentResult(status: 0, code: if job.expected == 8 then 9 else 1, at: cluster.cib.now),
         false
@@ -282,7 +291,7 @@ fn crashed(cluster: Situation, name: text, h: int): Situation = match monitorOf(
 }
 
 /// The resources that have failures and a failure-timeout. A failed stop does not expire.
-fn expiring(cluster: Situation, survey: Survey): set<text> =
+fn expiringResources(cluster: ClusterState, survey: Survey): set<text> =
   {
     name
     for name, s in survey.services
@@ -292,12 +301,12 @@ fn expiring(cluster: Situation, survey: Survey): set<text> =
   }
 
 /// Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
-fn cleaned(inout cluster: Situation, names: set<text>) {
+fn cleanUpResources(inout cluster: ClusterState, names: set<text>) {
   for h in indices(cluster.cib.nodes) {
     for name in names
       & {
         f.name
         for f in nodeHistoryOf(cluster.cib.nodes[h]).failures
-      } { knowing(cluster, h, withFailuresCleared(ownAt(cluster, h), name)) }
+      } { storeHistory(cluster, h, withFailuresCleared(historyAt(cluster, h), name)) }
   }
 }

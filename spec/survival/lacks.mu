@@ -9,7 +9,7 @@ use policy/state: Reason, Work, available, promoted, stopped, topOf, unpromoted
 use policy/constraints/unowned: excludedIn, subjectsOf
 
 /// The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
-type Goal = { name: text, leads: bool }
+type Goal = { name: text, needsPromotion as "leads": bool }
 
 /// The reason why a resource cannot run, or be promoted, on one node.
 type Obstacle =
@@ -18,19 +18,19 @@ type Obstacle =
   // A location constraint bans the resource from the node.
   | Banned(constraint: text)
   // The cluster is not symmetric, and no location constraint names the node.
-  | Unlisted
+  | NotOptedIn as "Unlisted"
   // The resource's agent sets no promotion score, or a negative one.
-  | Unwilling
+  | NoPromotionScore as "Unwilling"
   | Colocated(constraint: text)
   // The resource is assigned to a node, but an ordering constraint blocks its start.
-  | Behind(constraint: text)
+  | OrderedAfter as "Behind"(constraint: text)
   // An operation with on-fail=stop has failed.
-  | GivenUp
+  | StoppedOnFailure as "GivenUp"
   // The scheduler has given the node a negative score for another reason.
   | Scored(because: text)
   | Unexplained
 
-type Bar = { host: int, obstacle: Obstacle }
+type NodeObstacle as "Bar" = { host: int, obstacle: Obstacle }
 
 /// The reason why a goal is not met.
 type Cause =
@@ -40,25 +40,26 @@ type Cause =
   | Inquorate
   | Ticketless(ticket: text)
   | TicketOwned(ticket: text)
-  | Barred(bars: list<Bar>)
+  | NoEligibleNode as "Barred"(obstacles as "bars": list<NodeObstacle>)
 
 /// A goal that is not met. The goals in `dependents` are unmet only because this one is.
-type Lack = { goal: Goal, cause: Cause, followers: list<Goal> }
+type Outage as "Lack" = { goal: Goal, cause: Cause, dependents as "followers": list<Goal> }
 
 /// Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
-fn lacksOf(work: Work, missing: map<Goal, int>): list<Lack> {
+fn outagesOf(work: Work, missing: map<Goal, int>): list<Outage> {
   let causes = { g: causeOf(work, g, r) for g, r in missing }
   let awaited = {
     g: [
       n
-      for n in needs(work, g, r)
-      where n in keys(missing) and (not suffices(causes[g]) or causes[n] == causes[g] and causes[g] != Disabled)
+      for n in prerequisitesOf(work, g, r)
+      where n in keys(missing)
+        and (not isSufficientCause(causes[g]) or causes[n] == causes[g] and causes[g] != Disabled)
     ]
     for g, r in missing
   }
   let roots = { g: rootOf(awaited, g) for g, _ in missing }
   return [
-    Lack(goal: g, cause: causes[g], followers: [f for f, i in missing where f != g and roots[f] == g by i])
+    Outage(goal: g, cause: causes[g], dependents: [f for f, i in missing where f != g and roots[f] == g by i])
     for g, r in missing
     where roots[g] == g
     by r
@@ -66,10 +67,13 @@ fn lacksOf(work: Work, missing: map<Goal, int>): list<Lack> {
 }
 
 /// Whether this cause would keep the goal unmet even if all its prerequisites were met.
-fn suffices(cause: Cause): bool = match cause {
-  Barred(obstacles) =>
+fn isSufficientCause(cause: Cause): bool = match cause {
+  NoEligibleNode(obstacles) =>
     forall b in obstacles:
-      b.obstacle is Threshold(_) or b.obstacle is Banned(_) or b.obstacle == Unlisted or b.obstacle == Unwilling
+      b.obstacle is Threshold(_)
+        or b.obstacle is Banned(_)
+        or b.obstacle == NotOptedIn
+        or b.obstacle == NoPromotionScore
   _ => true
 }
 
@@ -88,9 +92,9 @@ fn causeOf(work: Work, goal: Goal, r: int): Cause {
   let resource = work.resources[r]
   if isDisabled(work, goal, r) { return Disabled }
 
-  if resource.blocked and resource.active != [] and not goal.leads { return Blocked }
+  if resource.blocked and resource.active != [] and not goal.needsPromotion { return Blocked }
   if not work.options.quorate and work.options.policy != Ignore { return Inquorate }
-  let ancestry = lineOf(work, r)
+  let ancestry = selfAndAncestors(work, r)
   let tickets = [
     t.ticket
     for t in work.tickets
@@ -100,12 +104,16 @@ fn causeOf(work: Work, goal: Goal, r: int): Cause {
   let owned = [t.ticket for t in excludedIn(work.cib) where exists s in subjectsOf(work, t): s in ancestry]
   if owned != [] { return TicketOwned(ticket: owned[0]) }
   if exists i in ancestry: not work.resources[i].managed { return Unmanaged }
-  return Barred(bars: if goal.leads then barsToPromotion(work, r) else barsTo(work, r))
+  return NoEligibleNode(
+    obstacles: if goal.needsPromotion then obstaclesToPromotion(work, r) else obstaclesToStart(work, r)
+  )
 }
 
 fn isDisabled(work: Work, goal: Goal, r: int): bool {
   let top = topOf(work, r)
-  if goal.leads { return work.resources[r].target == unpromoted or promotions(work, top) == 0 }
+  if goal.needsPromotion {
+    return work.resources[r].target == unpromoted or promotions(work, top) == 0
+  }
   return
     work.options.stopAll
       or work.resources[r].target == stopped
@@ -113,21 +121,21 @@ fn isDisabled(work: Work, goal: Goal, r: int): bool {
 }
 
 /// A resource and its ancestors, such as its group and its clone.
-fn lineOf(work: Work, r: int): set<int> = match work.resources[r].parent {
-  Some(p) => { r } + lineOf(work, p)
+fn selfAndAncestors(work: Work, r: int): set<int> = match work.resources[r].parent {
+  Some(p) => { r } + selfAndAncestors(work, p)
   None => { r }
 }
 
 // ------------------------------------------------------------------ obstacles on each node
 
 /// The obstacle to starting the resource on each available node of a suitable kind.
-fn barsTo(work: Work, r: int): list<Bar> {
+fn obstaclesToStart(work: Work, r: int): list<NodeObstacle> {
   let resource = work.resources[r]
   let inside = resource.bundle != None and topOf(work, r) != r
   let reasons = reasonsOf(work, r) + reasonsOf(work, topOf(work, r))
   let ringOnly = resource.device or resource.connects != None
   return [
-    Bar(host: h, obstacle: obstacleOn(work, r, h, reasons))
+    NodeObstacle(host: h, obstacle: obstacleOn(work, r, h, reasons))
     for h in indices(work.hosts)
     where available(work.hosts[h])
       and (not ringOnly or work.hosts[h].reach == Member)
@@ -141,7 +149,7 @@ fn bundleOf(work: Work, h: int): int? = match work.hosts[h].connection {
 }
 
 fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
-  let ancestry = lineOf(work, r)
+  let ancestry = selfAndAncestors(work, r)
   let locations = [
     l
     for l in work.locations
@@ -152,16 +160,23 @@ fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
     return Banned(constraint: locations[0].name)
   }
   if isTired(work, r, h) { return Threshold(name: work.resources[r].name) }
-  if locations == [] and not work.options.symmetric and not work.hosts[h].closed and work.resources[r].container == None {
-    return Unlisted
+  if locations == []
+    and not work.options.symmetric
+    and not work.hosts[h].closed
+    and work.resources[r].container == None {
+    return NotOptedIn
   }
   let against = [e.because for e in reasons where e.host == h and e.score < 0 and e.because != "target-role" by e.score]
   let orders = ordersBefore(work, r)
   if against == [] and orders != [] and work.resources[r].place != None {
-    return Behind(constraint: orders[0].name)
+    return OrderedAfter(constraint: orders[0].name)
   }
-  if against == [] and isGivenUp(work, r) { return GivenUp }
-  let colocations = [c.name for c in work.colocations where c.explicit and c.dependent in ancestry and abs(c.score) >= infinity]
+  if against == [] and isStoppedOnFailure(work, r) { return StoppedOnFailure }
+  let colocations = [
+    c.name
+    for c in work.colocations
+    where c.explicit and c.dependent in ancestry and abs(c.score) >= infinity
+  ]
   return match first(against + colocations) {
     Some(because) =>
       if exists c in work.colocations: c.name == because then Colocated(constraint: because)
@@ -170,32 +185,38 @@ fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
   }
 }
 
-fn isGivenUp(work: Work, r: int): bool =
+fn isStoppedOnFailure(work: Work, r: int): bool =
   exists h in indices(work.hosts):
     exists o in recorded(work, r, h): o.latest and remedyOf(work, r, o.task, o.interval) == "stop"
 
 /// The obstacle to promotion on each available node that runs an instance.
-fn barsToPromotion(work: Work, r: int): list<Bar> {
+fn obstaclesToPromotion(work: Work, r: int): list<NodeObstacle> {
   let all = [i for i in work.resources where i.entry == work.resources[r].entry and i.active != []]
   return [
-    Bar(host: h, obstacle: unpromotedOn(work, r, h))
+    NodeObstacle(host: h, obstacle: promotionObstacleOn(work, r, h))
     for h in { i.active[0] for i in all }
     where available(work.hosts[h])
   ]
 }
 
-fn unpromotedOn(work: Work, r: int, h: int): Obstacle {
-  let ancestry = lineOf(work, r)
+fn promotionObstacleOn(work: Work, r: int, h: int): Obstacle {
+  let ancestry = selfAndAncestors(work, r)
   if no p in work.cib.nodes[h].promotions: p.name == work.resources[r].name and p.score >= 0 {
-    return Unwilling
+    return NoPromotionScore
   }
-  let bans = [l.name for l in work.locations where l.resource in ancestry and l.role == promoted and l.scores[h] ?? 0 < 0]
+  let bans = [
+    l.name
+    for l in work.locations
+    where l.resource in ancestry and l.role == promoted and l.scores[h] ?? 0 < 0
+  ]
   if bans != [] { return Banned(constraint: bans[0]) }
   let colocations = [
     c.name
     for c in work.colocations
     where c.explicit
-      and (c.dependent in ancestry and c.dependentRole == promoted or c.primary in ancestry and c.primaryRole == promoted)
+      and (
+        c.dependent in ancestry and c.dependentRole == promoted or c.primary in ancestry and c.primaryRole == promoted
+      )
     by if c.dependent in ancestry then 0 else 1
   ]
   return if colocations == [] then Unexplained else Colocated(constraint: colocations[0])
@@ -204,19 +225,19 @@ fn unpromotedOn(work: Work, r: int, h: int): Obstacle {
 // ------------------------------------------------------------------ prerequisites of a resource
 
 /// The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
-fn needs(work: Work, goal: Goal, r: int): list<Goal> {
-  let ancestry = { work.resources[i].entry for i in lineOf(work, r) }
-  var all = [Goal(name: work.resources[i].name, leads: false) for i in beneath(work, r)]
+fn prerequisitesOf(work: Work, goal: Goal, r: int): list<Goal> {
+  let ancestry = { work.resources[i].entry for i in selfAndAncestors(work, r) }
+  var all = [Goal(name: work.resources[i].name, needsPromotion: false) for i in implicitPrerequisites(work, r)]
   for c in work.cib.constraints {
     if c is Together(t)
       and t.dependent.resource in ancestry
       and t.score >= infinity
-      and (goal.leads or t.dependent.role != promoted) {
+      and (goal.needsPromotion or t.dependent.role != promoted) {
       all := all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
     }
   }
   for o in ordersBefore(work, r) {
-    if goal.leads or o.nextTask == "start" {
+    if goal.needsPromotion or o.nextTask == "start" {
       all := all + goalsOf(work.cib, o.first, o.firstTask == "promote")
     }
   }
@@ -225,7 +246,7 @@ fn needs(work: Work, goal: Goal, r: int): list<Goal> {
 
 /// The mandatory ordering constraints for which the resource's start or promotion waits.
 fn ordersBefore(work: Work, r: int): list<Order> {
-  let ancestry = { work.resources[i].entry for i in lineOf(work, r) }
+  let ancestry = { work.resources[i].entry for i in selfAndAncestors(work, r) }
   var all: list<Order> = []
   for c in work.cib.constraints {
     match c {
@@ -238,7 +259,7 @@ fn ordersBefore(work: Work, r: int): list<Order> {
 }
 
 /// The members that precede the resource in its group, and the containers in which it runs.
-fn beneath(work: Work, r: int): list<int> {
+fn implicitPrerequisites(work: Work, r: int): list<int> {
   let resource = work.resources[r]
   let parent = work.resources[resource.parent ?? r]
   return
@@ -250,7 +271,7 @@ fn beneath(work: Work, r: int): list<int> {
 /// The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
 fn goalsOf(cib: Cib, e: int, promote: bool): list<Goal> {
   let entry = cib.resources[e]
-  var all = [Goal(name: entry.name, leads: role) for role in { false, promote }]
+  var all = [Goal(name: entry.name, needsPromotion: role) for role in { false, promote }]
   for m in entry.members { all := all + goalsOf(cib, m, promote) }
   return all
 }

@@ -4,21 +4,29 @@ use cluster/steps: StepCommand
 use policy/unpack/options: optionsOf, unarmed
 use survival/faults: Event, isRepair
 use survival/fencer: Fencer, kills, races
-use survival/lacks: Bar, Goal, Lack
-use survival/reaction: Copy, Request, interrupted
-use survival/situation: Defect, Situation, members, onRing
+use survival/lacks: NodeObstacle, Goal, Outage
+use survival/reaction: ResourceOnNode, FencingRequest, interrupted
+use survival/situation: Defect, ClusterState, members, ringNodes
 use survival/survey: Service, Survey
 
 /// How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
 /// it repeats the actions `again`, and meets the defects `failed` each time.
-type Finish = Rests | Waits(unanswered: set<Request>) | Loops(again: list<StepCommand>, failed: set<Defect>)
+type ReactionEnd as "Finish" =
+  | BecomesQuiescent as "Rests"
+  | AwaitsFencing as "Waits"(unanswered: set<FencingRequest>)
+  | Loops(again: list<StepCommand>, failed: set<Defect>)
 
 /// A cluster after it has reacted to an event, with the actions that it executed.
-type Scene = { at: Situation, survey: Survey, finish: Finish, done: list<StepCommand> }
+type ReactionResult as "Scene" = {
+  cluster as "at": ClusterState,
+  survey: Survey,
+  finish: ReactionEnd,
+  done: list<StepCommand>
+}
 
 type Violation =
   // A resource is not running, or not promoted.
-  | Stranded(lack: Lack)
+  | Stranded(lack: Outage)
   // No device can fence the node, or with `on` unfence it. `silent` lists the unresponsive devices.
   | Unfenceable(host: int, on: bool, silent: set<text>)
   // These three never end. The resource is stopped or demoted in every round (`Restless`), a failing operation is retried (`Retried`), or
@@ -39,57 +47,64 @@ type Violation =
 
 /// The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
 /// is not reported again.
-fn violationsIn(result: Scene, start: Survey?): list<Violation> = match result.finish {
-  Waits(unanswered) => [Unfenceable(host: r.host, on: r.on, silent: result.at.silent) for r in unanswered]
+fn violationsIn(result: ReactionResult, start: Survey?): list<Violation> = match result.finish {
+  AwaitsFencing(unanswered) =>
+    [Unfenceable(host: r.host, on: r.on, silent: result.cluster.unresponsive) for r in unanswered]
   Loops(again, failed) =>
     if failed != {}
-      then [Retried(name: d.name) for d in failed where no h in result.at.away: result.at.cib.nodes[h].name == d.name]
+      then [
+        Retried(name: d.name)
+        for d in failed
+        where no h in result.cluster.lostNodes: result.cluster.cib.nodes[h].name == d.name
+      ]
     else [Restless(name: name) for name in { c.name for c in interrupted(again) }]
-  Rests =>
-    doubled(result.survey)
+  BecomesQuiescent =>
+    multipleActive(result.survey)
       + [
         Stranded(lack: l)
-        for l in result.survey.lacks
+        for l in result.survey.outages
         where match start {
-          None => isUnmeant(l)
+          None => isUnintended(l)
           Some(s) => isMet(s, l.goal) and isAvoidable(result, l)
         }
       ]
 }
 
-fn doubled(survey: Survey): list<Violation> =
+fn multipleActive(survey: Survey): list<Violation> =
   [Doubled(name: name) for name, s in survey.services where not s.cloned and size(s.hosts) > 1]
 
 /// Whether the primitive runs, or is promoted, as the goal requires.
 fn isMet(survey: Survey, goal: Goal): bool =
-  (no l in survey.lacks: l.goal.name == goal.name and (goal.leads or not l.goal.leads))
-    and (if goal.leads then survey.services[goal.name].leaders else survey.services[goal.name].hosts) != {}
+  (no l in survey.outages: l.goal.name == goal.name and (goal.needsPromotion or not l.goal.needsPromotion))
+    and (if goal.needsPromotion then survey.services[goal.name].promotedHosts else survey.services[goal.name].hosts)
+      != {}
 
 /// Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
-fn isUnmeant(outage: Lack): bool = outage.cause != Disabled or outage.followers != []
+fn isUnintended(outage: Outage): bool = outage.cause != Disabled or outage.dependents != []
 
 /// Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
 /// alone during maintenance.
-fn isAvoidable(result: Scene, outage: Lack): bool {
+fn isAvoidable(result: ReactionResult, outage: Outage): bool {
   let service = result.survey.services[outage.goal.name]
-  if service.auxiliary or not service.critical or result.at.maintenance != {} { return false }
+  if service.auxiliary or not service.critical or result.cluster.maintenance != {} { return false }
   return match outage.cause {
-    Blocked => result.at.revoked == {}
-    Barred(obstacles) => (exists b in obstacles: not isDefective(result, b)) and no b in obstacles: passes(result, b)
+    Blocked => result.cluster.revoked == {}
+    NoEligibleNode(obstacles) =>
+      (exists b in obstacles: not isDefective(result, b)) and no b in obstacles: obstacleExpires(result, b)
     _ => false
   }
 }
 
 /// Whether the resource, or one that it must be colocated with, really cannot run on the node.
-fn isDefective(result: Scene, blocked: Bar): bool = match blocked.obstacle {
-  Threshold(name) => exists d in result.at.defects: d.host == blocked.host and d.name == name
+fn isDefective(result: ReactionResult, blocked: NodeObstacle): bool = match blocked.obstacle {
+  Threshold(name) => exists d in result.cluster.defects: d.host == blocked.host and d.name == name
   Banned(_) => false
-  Unlisted => false
-  _ => exists d in result.at.defects: d.host == blocked.host
+  NotOptedIn => false
+  _ => exists d in result.cluster.defects: d.host == blocked.host
 }
 
 /// Whether the obstacle disappears when the failure-timeout expires.
-fn passes(result: Scene, blocked: Bar): bool = match blocked.obstacle {
+fn obstacleExpires(result: ReactionResult, blocked: NodeObstacle): bool = match blocked.obstacle {
   Threshold(name) => result.survey.services[name].expires and not isDefective(result, blocked)
   _ => false
 }
@@ -98,11 +113,11 @@ fn passes(result: Scene, blocked: Bar): bool = match blocked.obstacle {
 
 /// The resources that were interrupted although the event did not affect them. The caller reports each only if a small change of the CIB
 /// avoids it.
-fn disturbances(was: Scene, event: Event, now: Scene): list<Violation> {
-  if now.finish != Rests
-    or not was.at.cib.quorate
-    or not now.at.cib.quorate
-    or outages(was.survey) != outages(now.survey) {
+fn disturbances(was: ReactionResult, event: Event, now: ReactionResult): list<Violation> {
+  if now.finish != BecomesQuiescent
+    or not was.cluster.cib.quorate
+    or not now.cluster.cib.quorate
+    or unmetGoals(was.survey) != unmetGoals(now.survey) {
     return []
   }
   var all: set<Violation> = {}
@@ -111,8 +126,8 @@ fn disturbances(was: Scene, event: Event, now: Scene): list<Violation> {
       let old = was.survey.services[c.name]
       let new = now.survey.services[c.name]
       if c.host in old.hosts and not old.auxiliary and new.hosts != {} {
-        let stays = c.host in new.hosts and (c.host in old.leaders) == (c.host in new.leaders)
-        if stays and event == FailuresExpire and exists d in now.at.defects: d.task == "start" {
+        let stays = c.host in new.hosts and (c.host in old.promotedHosts) == (c.host in new.promotedHosts)
+        if stays and event == FailuresExpire and exists d in now.cluster.defects: d.task == "start" {
           all := all + { Flaps(name: c.name) }
         } else if isBystander(was.survey, event, c, stays) {
           all := all + { if stays then Restarted(name: c.name) else Moved(name: c.name) }
@@ -123,11 +138,11 @@ fn disturbances(was: Scene, event: Event, now: Scene): list<Violation> {
   return toList(all)
 }
 
-fn outages(survey: Survey): set<Goal> =
-  { l.goal for l in survey.lacks where not survey.services[l.goal.name].auxiliary }
+fn unmetGoals(survey: Survey): set<Goal> =
+  { l.goal for l in survey.outages where not survey.services[l.goal.name].auxiliary }
 
 /// Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
-fn isBystander(survey: Survey, event: Event, c: Copy, stays: bool): bool = match event {
+fn isBystander(survey: Survey, event: Event, c: ResourceOnNode, stays: bool): bool = match event {
   NodeLost(h) => c.host != h
   Standby(h) => c.host != h
   Fails(name, h) => c.host != h or stays and survey.services[name].top != survey.services[c.name].top
@@ -138,31 +153,37 @@ fn isBystander(survey: Survey, event: Event, c: Copy, stays: bool): bool = match
 
 /// Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
 /// before they react.
-fn mayGoOn(fencer: Fencer, others: Situation, h: int): bool =
-  h in onRing(others.cib)
+fn mayKeepRunning(fencer: Fencer, others: ClusterState, h: int): bool =
+  h in ringNodes(others.cib)
     and not unarmed(optionsOf(others.cib))
     and (not isKilled(fencer, others, h) or size(members(others.cib)) == 1)
 
 /// Whether the partition `side` is allowed to fence the node, and its devices really stop it.
-fn isKilled(fencer: Fencer, side: Situation, h: int): bool {
+fn isKilled(fencer: Fencer, side: ClusterState, h: int): bool {
   let options = optionsOf(side.cib)
   return options.fencing and (options.quorate or options.policy == Ignore) and kills(fencer, side, h)
 }
 
 /// The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
-fn violationsApart(fencer: Fencer, was: Scene, h: int, others: Scene, alone: Scene): list<Violation> {
-  let isFenced = isKilled(fencer, others.at, h)
-  let fencesOthers = forall n in members(others.at.cib): isKilled(fencer, alone.at, n)
+fn splitViolations(
+  fencer: Fencer,
+  was: ReactionResult,
+  h: int,
+  others: ReactionResult,
+  alone: ReactionResult
+): list<Violation> {
+  let isFenced = isKilled(fencer, others.cluster, h)
+  let fencesOthers = forall n in members(others.cluster.cib): isKilled(fencer, alone.cluster, n)
   if isFenced or fencesOthers {
-    return if isFenced and fencesOthers and races(fencer, others.at, alone.at) then [FenceRace] else []
+    return if isFenced and fencesOthers and races(fencer, others.cluster, alone.cluster) then [FenceRace] else []
   }
   var all: list<Violation> = []
   for name, old in was.survey.services {
-    let withOthers = sole(others.survey.services[name])
-    let both = withOthers + sole(alone.survey.services[name])
-    if not old.auxiliary and size(both) > max(size(withOthers), size(sole(old)), 1) {
+    let withOthers = exclusiveHosts(others.survey.services[name])
+    let both = withOthers + exclusiveHosts(alone.survey.services[name])
+    if not old.auxiliary and size(both) > max(size(withOthers), size(exclusiveHosts(old)), 1) {
       all := append(all, SplitBrain(name: name))
-    } else if not old.auxiliary and h in sole(old) and withOthers - sole(old) != {} {
+    } else if not old.auxiliary and h in exclusiveHosts(old) and withOthers - exclusiveHosts(old) != {} {
       all := append(all, Overlaps(name: name))
     }
   }
@@ -170,11 +191,11 @@ fn violationsApart(fencer: Fencer, was: Scene, h: int, others: Scene, alone: Sce
 }
 
 /// The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
-fn sole(service: Service): set<int> = if service.cloned then service.leaders else service.hosts
+fn exclusiveHosts(service: Service): set<int> = if service.cloned then service.promotedHosts else service.hosts
 
 /// The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
 /// fenced, and a failure followed by a failed recovery.
-fn leastFaults(violation: Violation, events: list<Event>): int =
+fn minimumFaults(violation: Violation, events: list<Event>): int =
   if violation == FenceRace
     or violation is Stranded(_) and exists e in events: e is CannotStart(_, _) or e is CannotStop(_, _)
     then 2

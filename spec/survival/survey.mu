@@ -5,7 +5,7 @@ use policy/unpack/options: unarmed
 use policy/scores: infinity
 use policy/state: Resource, Work, available, promoted, topOf
 use policy/values: word
-use survival/lacks: Goal, Lack, lacksOf
+use survival/lacks: Goal, Outage, outagesOf
 
 /// A primitive with all its instances.
 type Service = {
@@ -23,21 +23,22 @@ type Service = {
   threshold: int,
   expires: bool,
   // A failure still affects the resource after recovery, through the threshold or a monitor's on-fail.
-  remembers: bool,
+  failuresMatter as "remembers": bool,
   hosts: set<int>,
-  leaders: set<int>
+  promotedHosts as "leaders": set<int>
 }
 
 /// The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
 /// plans no change) and is able to start resources at all.
-type Survey = { services: map<text, Service>, available: set<int>, lacks: list<Lack> }
+type Survey = { services: map<text, Service>, available: set<int>, outages as "lacks": list<Outage> }
 
 fn surveyOf(work: Work, quiescent: bool): Survey {
   let services = servicesOf(work)
   return Survey(
     services: services,
     available: { h for h in indices(work.hosts) where available(work.hosts[h]) and not work.hosts[h].closed },
-    lacks: if quiescent and not unarmed(work.options) and work.hosts != [] then lacksOf(work, missing(work, services))
+    outages: if quiescent and not unarmed(work.options) and work.hosts != []
+      then outagesOf(work, missingGoals(work, services))
     else []
   )
 }
@@ -48,10 +49,10 @@ fn servicesOf(work: Work): map<text, Service> {
     let resource = work.resources[r]
     if resource.sort == Primitive and not resource.removed {
       let known = get(all, resource.name) ?? serviceOf(work, r)
-      let hosts = { h for h in resource.active where work.hosts[h].online } - passing(resource)
+      let hosts = { h for h in resource.active where work.hosts[h].online } - migrationDuplicates(resource)
       all[resource.name] := known with {
         hosts: known.hosts + hosts,
-        leaders: if resource.role == promoted then known.leaders + hosts else known.leaders
+        promotedHosts: if resource.role == promoted then known.promotedHosts + hosts else known.promotedHosts
       }
     }
   }
@@ -59,7 +60,7 @@ fn servicesOf(work: Work): map<text, Service> {
 }
 
 /// The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
-fn passing(resource: Resource): set<int> = match resource.migration {
+fn migrationDuplicates(resource: Resource): set<int> = match resource.migration {
   Some(m) => { m.target }
   None => toSet(resource.dangling)
 }
@@ -78,24 +79,24 @@ fn serviceOf(work: Work, r: int): Service {
     critical: resource.critical,
     threshold: threshold,
     expires: timeoutOf(work, r) > 0,
-    remembers: threshold > 0
+    failuresMatter: threshold > 0
       or exists o in resource.operations: o.name == "monitor" and word(o.values, "on-fail", "restart") != "restart",
     hosts: {},
-    leaders: {}
+    promotedHosts: {}
   )
 }
 
 /// The goals that are not met, each with the first instance of its primitive.
-fn missing(work: Work, services: map<text, Service>): map<Goal, int> =
+fn missingGoals(work: Work, services: map<text, Service>): map<Goal, int> =
   {
-    Goal(name: name, leads: false): s.instance
+    Goal(name: name, needsPromotion: false): s.instance
     for name, s in services
     where (s.hosts == {} or isStuck(work, s)) and not isSpare(work, s)
   }
     + {
-      Goal(name: name, leads: true): s.instance
+      Goal(name: name, needsPromotion: true): s.instance
       for name, s in services
-      where s.promotable and s.hosts != {} and s.leaders == {}
+      where s.promotable and s.hosts != {} and s.promotedHosts == {}
     }
 
 /// Whether the resource has failed and is blocked, so that the cluster may not recover it.

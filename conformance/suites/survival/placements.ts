@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { type Event, faultsAt, gathered } from '../../../gen/survival/faults.ts'
+import { bringAllUp, type Event, faultsAt } from '../../../gen/survival/faults.ts'
 import type { Scene } from '../../../gen/survival/properties.ts'
 import { isUp } from '../../../gen/survival/situation.ts'
 import { eventText } from '../../../src/advise/cib/event-text.ts'
@@ -20,7 +20,7 @@ export function comparePlacements(name: string, text: string): Outcome {
   const subject = subjectOf(text)
   const scope = scopeOf(subject.document, subject.input)
   const search = new Search(
-    { ...scope, start: gathered(scope.start, scope.site) },
+    { ...scope, start: bringAllUp(scope.start, scope.site) },
     { tally: newTally(), over: async () => false },
   )
   const leftOut = (why: string) => ({ name, looks: 0, lines: [], leftOut: why })

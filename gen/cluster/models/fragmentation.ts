@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '5bcf02ef1ec959c830d6b1910f80706dda58d034570718fdaea95dc05e2f3a38',
+  hash: '34a6785ef0f2a4a469d2428cf0143caa785ac602df77ed997273301eee33f755',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'af009abd1a9d9be1e745450552b72a6428e5e42ae4b283b1215ba97faf7e4d26',
+  hash: '5a93a4de2f13c72b0a86c40d4739a058272f97502b2c9aa16e693a2699c9f689',
   config: settings.fields,
   phases: [],
   state: rules.state,

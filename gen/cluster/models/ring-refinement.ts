@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'b4d2369b1468441916253bf47a45cf3a539689470629404f00caf551b1d3b3d9',
+  hash: '7116ae03ba559dd93dc572b863b348c1066bd8f44d54bc398c87398829a669a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

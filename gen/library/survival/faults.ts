@@ -1,3 +1,18 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../survival/faults.ts'
+export { applyEvent as befallen } from '../../survival/faults.ts'
+export { withDefect as broken } from '../../survival/faults.ts'
+export { cleanUpResources as cleaned } from '../../survival/faults.ts'
+export { withConfiguration as confined } from '../../survival/faults.ts'
+export { failMonitor as crashed } from '../../survival/faults.ts'
+export { disconnectNode as disconnected } from '../../survival/faults.ts'
+export { expiringResources as expiring } from '../../survival/faults.ts'
+export { bringAllUp as gathered } from '../../survival/faults.ts'
+export { setNodeFlag as marked } from '../../survival/faults.ts'
+export { monitorOperation as monitoring } from '../../survival/faults.ts'
+export { asCompleted as over } from '../../survival/faults.ts'
+export { partitionOf as parted } from '../../survival/faults.ts'
+export { withPendingCompleted as rested } from '../../survival/faults.ts'
+export { rejoinNode as returned } from '../../survival/faults.ts'
+export { withoutResources as unaware } from '../../survival/faults.ts'

@@ -126,7 +126,7 @@ export type Reunite = Rec & { readonly kind: 'Reunite' }
  */
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
-/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:155) */
+/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:157) */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -204,7 +204,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/satellite/models/satellite.mu:185 */
+/** spec/satellite/models/satellite.mu:187 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
@@ -214,15 +214,15 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
- * (spec/satellite/models/satellite.mu:230)
+ * (spec/satellite/models/satellite.mu:232)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/satellite/models/satellite.mu:242 */
-export function own(n: NodeId, all: List<Remark>): List<Remark> {
+/** spec/satellite/models/satellite.mu:244 */
+export function sentBy(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
 
@@ -392,7 +392,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: '94349119c7e0808bf5d3973c6a03fd3051ab28d972c526cac0b48ef011818249',
+  hash: 'cebbb7b7ca7aba60105d6f1dc6bb5ffba06f5bbb92e24728b8b98f60c22f5814',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -474,13 +474,13 @@ function onTell(x: OrderPortWork, { word: content }: Tell): void {
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:108 */
+/** spec/satellite/models/satellite.mu:110 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:109 */
+/** spec/satellite/models/satellite.mu:111 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word: content } = load
@@ -491,7 +491,7 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:115 */
+/** spec/satellite/models/satellite.mu:117 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, self, state } = x
   state.current = x.wrote(2, ring)
@@ -507,7 +507,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '126:17') - 1, '126:17'),
+    expected: int(int(2 * config.quorum, '128:17') - 1, '128:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -515,7 +515,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:131 */
+/** spec/satellite/models/satellite.mu:133 */
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
@@ -543,9 +543,9 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 const sitesOfOrderPort: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 104, column: 8, text: 'started' },
   /* 1 */ { kind: 'assign', file, line: 105, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 116, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 119, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 129, column: 8, text: 'self in config.stragglers' },
+  /* 2 */ { kind: 'assign', file, line: 118, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 121, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 131, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -570,7 +570,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'satellite/models/satellite',
-  hash: '0b76828f04ca95ad0144b8ab1d7c34bbd5f57f006d2bec51346e239154077704',
+  hash: 'ced3a9724bbd6658a7cde3ba3c9ed74f7a2aae3d990885305faab56d24f15310',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -622,10 +622,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:144 */
+/** spec/satellite/models/satellite.mu:146 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '145:13'))
+  state.said = x.wrote(0, int(state.said + 1, '147:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -636,7 +636,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 145, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 147, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -650,7 +650,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
 
 /**
  * A process that multicasts notes with increasing numbers, also across restarts.
- * (spec/satellite/models/satellite.mu:140)
+ * (spec/satellite/models/satellite.mu:142)
  */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
@@ -660,7 +660,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'satellite/models/satellite',
-  hash: 'fd6528ef764a70b9dc29819638265f519253646088df9b4fdf78049920f71037',
+  hash: '75f69ea465e04dc6662b875fefc5535f52d68eb4d8cf73abd6d589b79910781c',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -717,21 +717,21 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:163 */
+/** spec/satellite/models/satellite.mu:165 */
 function onAttached(x: BondsWork, { parent, bond: epoch }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), epoch))
   state.bonds = x.wrote(1, put(state.bonds, node, epoch))
 }
 
-/** spec/satellite/models/satellite.mu:167 */
+/** spec/satellite/models/satellite.mu:169 */
 function onReached(x: BondsWork, { place: sequence }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), sequence))
   state.reached = x.wrote(3, put(state.reached, node, sequence))
 }
 
-/** spec/satellite/models/satellite.mu:171 */
+/** spec/satellite/models/satellite.mu:173 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -744,11 +744,11 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 164, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
-  /* 1 */ { kind: 'assign', file, line: 165, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 168, column: 21, text: 'comesLater(get(reached, node), sequence)' },
-  /* 3 */ { kind: 'assign', file, line: 169, column: 5, text: 'reached[node] := sequence', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 171, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 166, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 167, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 170, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 171, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 173, column: 22, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -763,13 +763,13 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
- * (spec/satellite/models/satellite.mu:158)
+ * (spec/satellite/models/satellite.mu:160)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'satellite/models/satellite',
-  hash: 'b7e7884774854f22477de28a8da9e82ce0f0d1324fb219aef3e3577dcebfe029',
+  hash: '8e116510c2243dd49364b291d57c2aa81a810080907ce809439e546f4d4e6cfc',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -822,7 +822,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:179 */
+/** spec/satellite/models/satellite.mu:181 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -833,7 +833,7 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/satellite/models/satellite.mu:182 */
+/** spec/satellite/models/satellite.mu:184 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -846,8 +846,8 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 180, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 182, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 182, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 184, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -861,13 +861,13 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
 
 /**
  * Records the quorum state that each quorate satellite reports to its clients.
- * (spec/satellite/models/satellite.mu:175)
+ * (spec/satellite/models/satellite.mu:177)
  */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'satellite/models/satellite',
-  hash: '091b0860d9c49cc4e4c602dd7c8ceb536bb5e4378e4089522a94dffb698bf660',
+  hash: '07ea528bd78beecd1e5c55a20b0072c30d53f880d47fd69a67483dabf4bb4c3d',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -936,20 +936,20 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:204 */
+/** spec/satellite/models/satellite.mu:206 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:205 */
+/** spec/satellite/models/satellite.mu:207 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:209 */
+/** spec/satellite/models/satellite.mu:211 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -958,7 +958,7 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:214 */
+/** spec/satellite/models/satellite.mu:216 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
@@ -987,18 +987,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 204, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 206, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 207, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 210, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 212, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 212, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 215, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 218, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 220, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 223, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 224, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 225, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 206, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 208, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 209, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 212, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 214, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 214, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 217, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 220, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 222, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 225, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 226, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 227, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1019,13 +1019,13 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
 
 /**
  * Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
- * (spec/satellite/models/satellite.mu:194)
+ * (spec/satellite/models/satellite.mu:196)
  */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'satellite/models/satellite',
-  hash: '70745473718d7f26ecf6574a6e4a02665a8d597da7dec2f5e081abb3098a00bc',
+  hash: 'f32435f268d72b2e308cf16d2836c924aae16586116cc3ddf09ca108f557ba1c',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1074,7 +1074,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:239 */
+/** spec/satellite/models/satellite.mu:241 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1086,7 +1086,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 239, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 241, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1098,13 +1098,13 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
 
 /**
  * No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
- * (spec/satellite/models/satellite.mu:238)
+ * (spec/satellite/models/satellite.mu:240)
  */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'satellite/models/satellite',
-  hash: 'cf073078167c566a2697b0519f5779a32edc285f89c9aa1663df2d0c02a56c81',
+  hash: '9762b0cbed89b408985a8b071de4854e4657ec35b636d9159bd45c36d4a4d17a',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -3,7 +3,7 @@
 
 use totem/types: Ring, Regular
 use votequorum/messages: QuorumChanged
-use satellite/satellite: Attached, Detached, Linked, Unlinked, Place
+use satellite/satellite: Attached, Detached, Linked, Unlinked, SequenceNumber
 use cluster/controller: Controller, ReadyToExit
 use cluster/messages: Cluster, RunAgent
 use cluster/executor: Executor
@@ -111,7 +111,7 @@ machine Outpost {
     latest := ring.seq
     parent := Some(peer)
     send Opened(ring) to peer
-    emit Attached(parent: peer, bond: Place(ring: ring, index: 0, part: None))
+    emit Attached(parent: peer, epoch: SequenceNumber(ring: ring, index: 0, part: None))
   }
   on Closed from peer { detach(peer) }
   on Gone(peer) { detach(peer) }

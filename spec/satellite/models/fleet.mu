@@ -2,12 +2,12 @@
 /// session.
 
 use totem/types: Multicast, Deliver
-use satellite/satellite: Satellite, Saying, Up, Release, Detached, ParentLeft, LeaveParent, SteerSatellites,
-  SatellitesReloaded
+use satellite/satellite: Satellite, NumberedMessage, Upstream, Release, Detached, ParentLeft, LeaveParent,
+  SteerSatellites, SatellitesReloaded
 use satellite/parent: Parent
 use satellite/messages: parentOf
-use satellite/models/satellite: SatelliteRules, OrderPort, SatelliteTalker, Orders, Speak, Part, Reunite, Bonds,
-  Forwarded, Beyond, Whole, Remark, Straggle
+use satellite/models/satellite: SatelliteRules, OrderPort, SatelliteTalker, Orders, SendNote, IsolateParent, Reunite,
+  Bonds, Forwarded, Beyond, Whole, NoteId, Straggle
 
 /// Inputs from the environment: operator commands, a reload, and messages from a peer without a session.
 signal AskMove(parent: Node)
@@ -18,10 +18,10 @@ signal Intrude
 
 machine SatelliteOperator {
   on AskMove(parent) {
-    emit SteerSatellites(request: 1, steering: MoveSatellite(satellite: 3, parent: parent))
+    emit SteerSatellites(request: 1, command: MoveSatellite(satellite: 3, parent: parent))
   }
-  on AskDrain { emit SteerSatellites(request: 2, steering: DrainParent(self)) }
-  on AskRebalance { emit SteerSatellites(request: 3, steering: Rebalance) }
+  on AskDrain { emit SteerSatellites(request: 2, command: DrainParent(self)) }
+  on AskRebalance { emit SteerSatellites(request: 3, command: Rebalance) }
   on AskReload(listed) { emit SatellitesReloaded(satellites: if listed then { 3: [] } else {}) }
 }
 
@@ -33,7 +33,7 @@ machine SatelliteMember {
 /// A peer that sends messages without having a session.
 machine SatelliteStranger {
   on Intrude {
-    send Up(saying: Saying(number: 2, payload: Note(9))) to 1
+    send Upstream(numbered: NumberedMessage(number: 2, payload: Note(9))) to 1
     send Release to 3
   }
 }
@@ -101,10 +101,10 @@ model SatelliteFleetRules of SatelliteRules {
   nodes order: 1 of Orders { all: { 1, 2 } }
   world {
     crashes <= 0
-    operator Speak at { 3 } <= 0
+    operator SendNote at { 3 } <= 0
   }
   monitors Bonds, Forwarded, Beyond, Whole, Presence
-  begins adopted: (forall s in satellites: s.own != {}) and forall p in parents: size(p.directory.byNode) == 2
+  begins adopted: (forall s in satellites: s.ownProcesses != {}) and forall p in parents: size(p.directory.byNode) == 2
   always kept: true
   always quorate: true
   always ofQuorateRing: true
@@ -112,7 +112,7 @@ model SatelliteFleetRules of SatelliteRules {
   /// No parent is assigned more satellites than its capacity.
   always withinCapacity:
     forall p in parents:
-      forall q, most in p.capacity: size({ s for s, k in p.known where parentOf(k.whose) == Some(q) }) <= most
+      forall q, most in p.capacity: size({ s for s, k in p.known where parentOf(k.owner) == Some(q) }) <= most
   fair weak deliver
 }
 
@@ -120,13 +120,13 @@ model SatelliteFleetRules of SatelliteRules {
 /// completes.
 model SatellitesMoved of SatelliteFleetRules {
   world {
-    operator Speak at { 4 } <= 1
+    operator SendNote at { 4 } <= 1
     operator AskMove(parent in { 2 }) at { 1 } <= 1
   }
   always seamless: Presence.detached == {} and Presence.departed == {}
   sometimes moved: exists s in satellites: s.id == 3 and s.parent == Some(2)
   always eventually arrives:
-    forall s in satellites: s.owed == [] and exists p in parents: s.id in p.open and s.parent == Some(p.id)
+    forall s in satellites: s.outbox == [] and exists p in parents: s.id in p.open and s.parent == Some(p.id)
   expect holds, distinct 6_782
 }
 
@@ -137,7 +137,7 @@ model SatellitesDrained of SatelliteFleetRules {
     operator AskRebalance at { 1 } <= 1
   }
   sometimes moved: exists p in parents: size(p.open) == 2
-  always eventually empty: forall p in parents: p.id in p.drained implies p.open == {} and p.parting == {}
+  always eventually empty: forall p in parents: p.id in p.drained implies p.open == {} and p.handingOver == {}
   expect holds, distinct 83_142
 }
 
@@ -184,10 +184,10 @@ model SatellitesFull of SatelliteFleetRules {
 /// A satellite shuts down. Its processes have left their group before it receives the confirmation.
 model SatellitesLeave of SatelliteFleetRules {
   world {
-    operator Speak at { 3 } <= 1
+    operator SendNote at { 3 } <= 1
     operator LeaveParent at { 3 } <= 1
   }
-  within ring: forall p in parents: no s, k in p.known: k.gone and k.whose != Nobodys
+  within ring: forall p in parents: no s, k in p.known: k.gone and k.owner != NoParent
   always known: Presence.stopped subset Presence.departed
   sometimes moved: Presence.stopped != {}
   expect holds, distinct 1_186
@@ -216,7 +216,7 @@ model SatellitesAdmitted of SatelliteFleetRules {
   nodes order { all: { 1 } }
   begins adopted: true
   always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
-  always eventually admitted: forall s in satellites: s.own != {}
+  always eventually admitted: forall s in satellites: s.ownProcesses != {}
   expect holds, distinct 696
 }
 
@@ -252,13 +252,13 @@ model SatellitesReturn of SatelliteFleetRules {
   nodes satellites: 1 of MemberSatellites
   nodes order: 1 of Orders { all: { 1, 2 } }
   world {
-    operator Speak at { 3 } <= 2
-    operator Part(alone in { 2 }) at order <= 1
+    operator SendNote at { 3 } <= 2
+    operator IsolateParent(alone in { 2 }) at order <= 1
     operator Reunite at order <= 1
   }
   monitors Bonds, Forwarded, Beyond, Presence, Unskipped
-  begins adopted: (forall s in satellites: s.own != {}) and forall p in parents: p.directory.byNode != {}
-  sometimes moved: get(Beyond.heard, 2) == Some([Remark(from: 3, id: 2)])
+  begins adopted: (forall s in satellites: s.ownProcesses != {}) and forall p in parents: p.directory.byNode != {}
+  sometimes moved: get(Beyond.heard, 2) == Some([NoteId(from: 3, id: 2)])
   expect holds, distinct 187_878
 }
 
@@ -272,7 +272,7 @@ model SatellitesReloads of SatelliteFleetRules {
     operator AskReload(listed in { false, true }) at parents <= 3
   }
   monitors Bonds, Forwarded, Beyond, Presence
-  begins adopted: (forall s in satellites: s.own != {}) and forall p in parents: p.directory.byNode != {}
+  begins adopted: (forall s in satellites: s.ownProcesses != {}) and forall p in parents: p.directory.byNode != {}
   within tries: forall p in parents: p.index <= 40
   sometimes moved: Presence.departed != {} and forall p in parents: p.directory.byNode != {}
   always eventually comes:
@@ -291,7 +291,7 @@ model SatellitesRelisted of SatellitesReloads {
   nodes order: 1 of Orders { all: { 1 } }
   nodes satellites: 1 of MemberSatellites
   world {
-    operator Speak at { 3 } <= 1
+    operator SendNote at { 3 } <= 1
     operator AskReload(listed in { false, true }) at parents <= 2
     cuts <= 1
   }

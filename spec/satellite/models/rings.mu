@@ -1,7 +1,7 @@
 /// Models in which ring ids do not reflect the order of the rings, because parents have lost their state or two partitions have quorum.
 
-use satellite/models/satellite: SatelliteRules, ModelParents, ModelSatellites, Orders, Part, Reunite, Speak, Bonds,
-  Forwarded, Beyond
+use satellite/models/satellite: SatelliteRules, ModelParents, ModelSatellites, Orders, IsolateParent, Reunite, SendNote,
+  Bonds, Forwarded, Beyond
 
 /// The only parent loses its state, and its next ring id is lower than the one in the satellite's epoch.
 model SatellitesAmnesia of SatelliteRules {
@@ -11,11 +11,11 @@ model SatellitesAmnesia of SatelliteRules {
   world {
     crashes <= 0
     reboots <= 1
-    operator Speak at { 2 } <= 1
+    operator SendNote at { 2 } <= 1
   }
   monitors Bonds, Forwarded, Beyond
   within ring: forall o in order: o.up and forall p in parents: connected(p, o)
-  within stays: forall s in satellites: s.life == 1
+  within stays: forall s in satellites: s.incarnation == 1
   within steady: forall o in order: o.highest <= 5 and (o.rings != {} or exists p in parents: p.phase == Waiting)
   always quorate: true
   always ofQuorateRing: true
@@ -23,7 +23,7 @@ model SatellitesAmnesia of SatelliteRules {
   /// The satellite is adopted at once, and does not have to wait until the ring ids have caught up.
   always welcome: forall p in parents: no _, k in p.known: k.gone
   fair weak deliver
-  always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.owed == []
+  always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.outbox == []
   expect holds, distinct 318
 }
 
@@ -36,7 +36,7 @@ model SatellitesRecur of SatellitesAmnesia {
   nodes satellites: 1 of ModelSatellites
   nodes order: 1 of Orders { all: { 1 }, forgets: true }
   world {
-    operator Speak at { 1 } <= 4
+    operator SendNote at { 1 } <= 4
   }
   sometimes moved: Beyond.missing != {}
   expect holds, distinct 60_709
@@ -46,7 +46,7 @@ model SatellitesRecur of SatellitesAmnesia {
 model SatellitesAmnesiaCut of SatellitesAmnesia {
   world {
     cuts <= 1
-    operator Speak at { 2 } <= 0
+    operator SendNote at { 2 } <= 0
   }
   within tries: forall p in parents: p.index <= 12
   /// The model's network does not report a failed connection attempt, so these states are excluded.
@@ -62,8 +62,8 @@ model SatellitesRivals of SatelliteRules {
   nodes order { all: { 1, 2 } }
   world {
     crashes <= 1
-    operator Speak at { 3 } <= 0
-    operator Part(alone in { 1, 2 }) at order <= 1
+    operator SendNote at { 3 } <= 0
+    operator IsolateParent(alone in { 1, 2 }) at order <= 1
   }
   monitors Bonds, Forwarded, Beyond
   within ring: (forall o in order: o.up) and forall s in satellites: s.up
@@ -81,7 +81,7 @@ model SatellitesRivals of SatelliteRules {
 model SatellitesReunited of SatellitesRivals {
   world {
     crashes <= 0
-    operator Part(alone in { 2 }) at order <= 1
+    operator IsolateParent(alone in { 2 }) at order <= 1
     operator Reunite at order <= 1
   }
   expect holds, distinct 70_689
@@ -91,7 +91,7 @@ model SatellitesReunited of SatellitesRivals {
 model SatellitesLapse of SatellitesReunited {
   nodes parents { OrderPort { quorum: 2 } }
   world {
-    operator Speak at { 2 } <= 3
+    operator SendNote at { 2 } <= 3
   }
   /// The first note is delivered everywhere before the partition, and the last is sent after the merge.
   within story:

@@ -3,12 +3,12 @@
 
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
 use votequorum/messages: QuorumChanged, RingQuorum
-use satellite/satellite: Satellite, Place, Lost, Attached, Reached, Missed, QuorumForwarded
+use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded
 use satellite/parent: Parent
-use satellite/messages: Whose, Word, Tell, Told, parentOf
+use satellite/messages: Ownership, ParentMessage, ParentMulticast, ParentDeliver, parentOf
 
 /// The content of a multicast: a message between parents, or a payload from a process on a parent.
-type Load = Words(word: Word) | Plain(payload: Payload)
+type Load = BetweenParents as "Words"(word: ParentMessage) | Plain(payload: Payload)
 /// To the sequencer: a multicast on this ring.
 message Carry(ring: Ring, load: Load)
 /// From the sequencer: a delivery.
@@ -19,9 +19,9 @@ message Rejoin
 message Formed(ring: Ring, along: set<Node>, members: set<Node>)
 
 /// A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
-signal Part(alone: Node)
+signal IsolateParent as "Part"(alone: Node)
 /// A process on the node multicasts a `Note`.
-signal Speak
+signal SendNote as "Speak"
 /// The partitions merge into one ring.
 signal Reunite
 
@@ -47,7 +47,7 @@ machine Order {
     rings := rings - { peer }
     if others != {} { form(others) }
   }
-  on Part(alone) {
+  on IsolateParent(alone) {
     when size(keys(rings)) > 1 else "there is no other parent"
     form(keys(rings) - { alone })
     form({ alone })
@@ -104,11 +104,13 @@ machine OrderPort {
     if started { send Rejoin to config.order }
     started := config.rejoins
   }
-  on Tell(word: content) { send Carry(ring: current, load: Words(content)) to config.order }
+  on ParentMulticast(content) {
+    send Carry(ring: current, load: BetweenParents(content)) to config.order
+  }
   on Multicast(payload) { send Carry(ring: current, load: Plain(payload)) to config.order }
   on Ordered(load, from) {
     match load {
-      Words(content) => emit Told(content, from: from)
+      BetweenParents(content) => emit ParentDeliver(content, from: from)
       Plain(payload) => emit Deliver(payload, from: from)
     }
   }
@@ -116,7 +118,7 @@ machine OrderPort {
     current := ring
     emit Transitional(ring, members: along)
     emit Regular(ring, members: members)
-    if self in config.stragglers { emit Told(Claim({}), from: self) }
+    if self in config.stragglers { emit ParentDeliver(Claim({}), from: self) }
     let votes = size(members) + size(members & config.heavy)
     emit QuorumChanged(
       quorate: votes >= config.quorum,
@@ -126,11 +128,11 @@ machine OrderPort {
       expected: 2 * config.quorum - 1
     )
     emit SyncDone(ring)
-    if self in config.stragglers { emit Told(Claim({}), from: self) }
+    if self in config.stragglers { emit ParentDeliver(Claim({}), from: self) }
   }
   on Straggle {
     emit Straggling(now: true)
-    emit Told(Claim({}), from: self)
+    emit ParentDeliver(Claim({}), from: self)
     emit Deliver(payload: Note(0), from: self)
     emit Straggling(now: false)
   }
@@ -141,7 +143,7 @@ machine SatelliteTalker {
   durable {
     said: int = 0
   }
-  on Speak {
+  on SendNote {
     said := said + 1
     emit Multicast(payload: Note(said))
   }
@@ -152,19 +154,19 @@ stack ModelSatellites = SatelliteTalker, Satellite
 stack Orders = Order
 
 /// Identifies a note by its sender and number.
-type Remark = { from: Node, id: int }
+type NoteId as "Remark" = { from: Node, id: int }
 
 /// A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
 monitor Bonds {
   state {
-    bonds: map<Node, Place> = {}
-    reached: map<Node, Place> = {}
+    bonds: map<Node, SequenceNumber> = {}
+    reached: map<Node, SequenceNumber> = {}
   }
-  on Attached(parent, bond: epoch) at node {
+  on Attached(parent, epoch) at node {
     assert later: comesLater(get(bonds, node), epoch)
     bonds[node] := epoch
   }
-  on Reached(place: sequence) at node {
+  on Reached(sequence) at node {
     assert onwards: comesLater(get(reached, node), sequence)
     reached[node] := sequence
   }
@@ -182,7 +184,7 @@ monitor Forwarded {
   on crash at node { quorate := quorate - { node } }
 }
 
-fn comesLater(old: Place?, new: Place): bool = match old {
+fn comesLater(old: SequenceNumber?, new: SequenceNumber): bool = match old {
   None => true
   Some(o) =>
     o.ring.seq < new.ring.seq
@@ -194,7 +196,7 @@ fn comesLater(old: Place?, new: Place): bool = match old {
 monitor Beyond {
   state {
     /// The notes that each node has delivered, oldest first.
-    heard: map<Node, list<Remark>> = {}
+    heard: map<Node, list<NoteId>> = {}
     satellites: set<Node> = {}
     /// `missing` has the satellites that were notified of a gap. `unsure` has the nodes that have delivered no note since a gap or a
     /// restart.
@@ -213,7 +215,7 @@ monitor Beyond {
   }
   on Deliver(payload, from) at node {
     when payload is Note(id) else "of process groups"
-    let now = Remark(from: from, id: id)
+    let now = NoteId(from: from, id: id)
     let mine = get(heard, node) ?? []
     assert once: now not in toSet(mine)
     // The notes of one sender are delivered in the order in which they were sent.
@@ -227,7 +229,7 @@ monitor Beyond {
 }
 
 /// Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
-fn follows(all: list<Remark>, one: Remark?, next: Remark): bool =
+fn follows(all: list<NoteId>, one: NoteId?, next: NoteId): bool =
   next not in toSet(all)
     or match one {
       None => before(all, next) == []
@@ -239,7 +241,7 @@ monitor Whole {
   on Missed at node { assert whole: false }
 }
 
-fn own(n: Node, all: list<Remark>): list<Remark> = [x for x in all where x.from == n]
+fn sentBy(n: Node, all: list<NoteId>): list<NoteId> = [x for x in all where x.from == n]
 
 /// Three parents and two satellites: a parent dies, or its connection to a satellite breaks.
 model SatelliteRules {
@@ -249,7 +251,7 @@ model SatelliteRules {
   world {
     links stream, notice Lost
     crashes <= 1
-    operator Speak at { 4 } <= 1
+    operator SendNote at { 4 } <= 1
     timers early <= 0
   }
   monitors Bonds, Forwarded, Beyond, Whole
@@ -265,12 +267,12 @@ model SatelliteRules {
     forall p in parents:
       forall s, session in p.sessions:
         p.phase == Acting
-          implies p.known[s].whose
-            in { Claimed(parent: p.id, bond: session.bond), Held(parent: p.id, bond: session.bond) }
+          implies p.known[s].owner
+            in { Claimed(parent: p.id, epoch: session.epoch), Held(parent: p.id, epoch: session.epoch) }
   /// Only a quorate node remains a parent.
   always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies size(p.Parent.members) >= 2
   /// A satellite retains each message that it sent until it is delivered back.
-  always kept: forall s in satellites: size(s.owed) + size(own(s.id, get(Beyond.heard, s.id) ?? [])) >= s.count
+  always kept: forall s in satellites: size(s.outbox) + size(sentBy(s.id, get(Beyond.heard, s.id) ?? [])) >= s.count
   /// A satellite without a parent is not quorate.
   always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.phase == Bound
   /// A satellite is quorate only with a ring that had quorum.
@@ -278,18 +280,18 @@ model SatelliteRules {
   /// A satellite that has a parent and knows the parent's ring is quorate.
   always regains:
     forall s in satellites:
-      s.up and s.phase == Bound and s.latest == s.bond.ring implies s.id in keys(Forwarded.quorate)
+      s.up and s.phase == Bound and s.latest == s.sessionEpoch.ring implies s.id in keys(Forwarded.quorate)
   /// A parent forwards events only to satellites that it holds in the replicated table, and to none without quorum.
   always serves:
     forall p in parents:
       forall s in p.open:
         p.phase == Waiting
-          or p.phase == Acting and p.known[s].whose is Held(_, _) and parentOf(p.known[s].whose) == Some(p.id)
+          or p.phase == Acting and p.known[s].owner is Held(_, _) and parentOf(p.known[s].owner) == Some(p.id)
   /// No ring and no quorum counts a satellite.
   always uncounted: forall _, verdict in Forwarded.quorate: no s in satellites: s.id in verdict.members
   /// A parent keeps a bounded history, and has a bounded number of claims under way.
   always bounded:
-    forall p in parents: size(p.news) <= p.Parent.config.history and size(p.pending) <= p.Parent.config.window
+    forall p in parents: size(p.replayBuffer) <= p.Parent.config.history and size(p.pending) <= p.Parent.config.window
   sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)
 }
 
@@ -302,12 +304,12 @@ model Satellites32 of SatelliteRules {
 model SatellitesPart of Satellites32 {
   world {
     crashes <= 0
-    operator Part(alone in { 1 }) at order <= 1
+    operator IsolateParent(alone in { 1 }) at order <= 1
   }
   /// Two nodes that both consider themselves the parent do so by different claims.
   always oneBond:
     forall a, b in parents:
-      forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].bond != mine.bond
+      forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].epoch != mine.epoch
   expect holds, distinct 52_193
 }
 
@@ -322,14 +324,14 @@ model SatellitesCut of Satellites32 {
 model SatellitesReboot of Satellites32 {
   world { crashes <= 0  reboots <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
-  sometimes moved: exists s in satellites: s.life == 2 and s.last is Some(_)
+  sometimes moved: exists s in satellites: s.incarnation == 2 and s.last is Some(_)
   expect holds, distinct 787_459
 }
 
 /// Liveness: a satellite that loses its parent is adopted by another.
 model SatellitesAdopted of Satellites32 {
   world {
-    operator Speak at { 4 } <= 0
+    operator SendNote at { 4 } <= 0
   }
   fair weak deliver
   always eventually adopted: forall s in satellites: s.up implies s.phase == Bound and s.id in keys(Forwarded.quorate)
@@ -341,8 +343,8 @@ model SatellitesForget of Satellites32 {
   nodes parents { Parent { history: 1 } }
   world {
     crashes <= 0
-    operator Speak at { 4 } <= 2
-    operator Part(alone in { 1, 2 }) at order <= 1
+    operator SendNote at { 4 } <= 2
+    operator IsolateParent(alone in { 1, 2 }) at order <= 1
   }
   monitors Bonds, Forwarded, Beyond
   sometimes told: Beyond.missing != {}
@@ -354,8 +356,8 @@ model SatellitesHear of SatellitesPart {
   nodes parents { OrderPort { order: 5 }, Parent { satellites: { 4: [1] } } }
   nodes satellites: 1
   world {
-    operator Speak at { 2 } <= 2
-    operator Part(alone in { 1, 2, 3 }) at order <= 1
+    operator SendNote at { 2 } <= 2
+    operator IsolateParent(alone in { 1, 2, 3 }) at order <= 1
   }
   monitors Bonds, Forwarded, Beyond
   sometimes moved: exists s in satellites: s.parent == Some(2) and s.last is Some(_)
@@ -367,7 +369,7 @@ model SatellitesHearTwice of SatellitesHear {
   nodes parents: 2 { OrderPort { order: 4, heavy: { 2 } }, Parent { satellites: { 3: [1] } } }
   nodes order { all: { 1, 2 } }
   world {
-    operator Part(alone in { 1 }) at order <= 1
+    operator IsolateParent(alone in { 1 }) at order <= 1
     operator Reunite at order <= 1
   }
   always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies 2 in p.Parent.members
@@ -378,8 +380,8 @@ model SatellitesHearTwice of SatellitesHear {
 /// Two parents are partitioned off in turn, so a satellite may receive claims out of order.
 model SatellitesTwice of SatellitesPart {
   world {
-    operator Speak at { 4 } <= 0
-    operator Part(alone in { 1, 3 }) at order <= 2
+    operator SendNote at { 4 } <= 0
+    operator IsolateParent(alone in { 1, 3 }) at order <= 2
   }
   monitors Bonds, Forwarded, Beyond
   expect holds, distinct 412_143
@@ -393,16 +395,16 @@ model SatellitesRestart of SatelliteRules {
   world {
     crashes <= 0
     reboots <= 1
-    operator Speak at { 2 } <= 2
+    operator SendNote at { 2 } <= 2
   }
   monitors Bonds, Forwarded, Beyond
   within ring: forall o in order: o.highest <= 2 and o.rings != {} or exists p in parents: p.phase == Waiting
-  within steady: forall s in satellites: s.life == 1
+  within steady: forall s in satellites: s.incarnation == 1
   always quorate: true
   always ofQuorateRing: true
   sometimes moved: Beyond.missing != {}
   fair weak deliver
-  always eventually heard: forall s in satellites: s.owed == []
+  always eventually heard: forall s in satellites: s.outbox == []
   expect holds, distinct 6_799
 }
 
@@ -410,7 +412,7 @@ model SatellitesRestart of SatelliteRules {
 model SatellitesRetold of SatellitesRestart {
   world {
     cuts <= 1
-    operator Speak at { 2 } <= 1
+    operator SendNote at { 2 } <= 1
   }
   within linked:
     forall p in parents:
@@ -425,8 +427,8 @@ model SatellitesStorm of SatelliteRules {
     crashes <= 2
     restarts
     cuts <= 2
-    operator Speak at satellites <= 3
-    operator Part(alone in { 1, 2, 3 }) at order <= 2
+    operator SendNote at satellites <= 3
+    operator IsolateParent(alone in { 1, 2, 3 }) at order <= 2
   }
   monitors Bonds, Forwarded, Beyond
   within ring: forall p in parents: forall o in order: o.up and connected(p, o)

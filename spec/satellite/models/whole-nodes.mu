@@ -2,7 +2,7 @@
 /// explore.
 
 use satellite/stacks: CorosyncParent, CorosyncSatellite
-use satellite/messages: Whose
+use satellite/messages: Ownership
 use votequorum/properties: QuorumOfItsRing
 use totem/models/evs: RingIds
 use satellite/models/satellite: Bonds, Forwarded
@@ -31,6 +31,6 @@ model Beyond32 {
     forall p in parents:
       forall s, session in p.sessions:
         p.Parent.phase == Acting
-          implies p.Parent.known[s].whose
-            in { Claimed(parent: p.id, bond: session.bond), Held(parent: p.id, bond: session.bond) }
+          implies p.Parent.known[s].owner
+            in { Claimed(parent: p.id, epoch: session.epoch), Held(parent: p.id, epoch: session.epoch) }
 }

@@ -13,25 +13,25 @@ use satellite/models/rings: SatellitesAmnesia, SatellitesRecur, SatellitesRivals
 
 /// A satellite accepts a claim with an outdated epoch.
 mutant TakesOldClaims of Satellite on SatellitesTwice {
-  change `earlier(reached, theirs)` to `true`
+  change `precedes(reached, theirs)` to `true`
   caught by later
 }
 
 /// A satellite does not retain a message until it is delivered back.
 mutant ForgetsWhatItSent of Satellite on Satellites32 {
-  change `owed := append(owed, numbered)` to ``
+  change `outbox := append(outbox, numbered)` to ``
   caught by kept
 }
 
 /// The number of a satellite's last delivered message is not carried over to the next ring.
 mutant ForgetsWhatWasTold of Parent on Satellites32 {
-  change `k with { whose: kept(s, k.whose),` to `k with { told: 0, whose: kept(s, k.whose),`
+  change `k with { owner: ownerAfterSync(s, k.owner),` to `k with { deliveredUpTo: 0, owner: ownerAfterSync(s, k.owner),`
   caught by whole
 }
 
 /// The replay repeats the last event that the satellite has received.
 mutant RepeatsTheLast of Parent on Satellites32 {
-  change `drop(news, received)` to `drop(news, received - 1)`
+  change `drop(replayBuffer, received)` to `drop(replayBuffer, received - 1)`
   caught by onwards
 }
 
@@ -43,12 +43,12 @@ mutant NeedsNoQuorum of Parent on SatellitesPart {
 
 /// A parent opens a session when it sends its claim, instead of when the claim is delivered.
 mutant ClaimsAtOnce of Parent on SatellitesTwice {
-  change `emit Tell(Claim(batch))` to `
+  change `emit ParentMulticast(Claim(batch))` to `
     for s in batch {
-      sessions[s] := Session(bond: here(), life: 0, last: None, debt: None)
-      send Hello(bond: here()) to s
+      sessions[s] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)
+      send Hello(epoch: here()) to s
     }
-    emit Tell(Claim(batch))`
+    emit ParentMulticast(Claim(batch))`
   caught by claimed
 }
 
@@ -60,13 +60,13 @@ mutant HidesGaps of Parent on SatellitesForget {
 
 /// A satellite that has lost its parent stays quorate.
 mutant QuorateAlone of Satellite on SatellitesPart {
-  change `forward(false)` to ``
+  change `reportQuorum(false)` to ``
   caught by isolated
 }
 
 /// A satellite that is adopted again on the same ring waits for a snapshot that never comes.
 mutant QuorumOnlyByRoster of Satellite on SatellitesCut {
-  change `if parent == None and theirs.ring == latest { forward(true) }` to ``
+  change `if parent == None and theirs.ring == latest { reportQuorum(true) }` to ``
   caught by regains
 }
 
@@ -78,37 +78,37 @@ mutant QuorumByClaim of Satellite on SatellitesReboot {
 
 /// Restarted parents wait for a satellite's first message, which was delivered long ago.
 mutant CountsFromOne of Parent on SatellitesRestart {
-  change `if restarted or aheadOfTable then acknowledged else prior.told` to `if restarted then 0 else prior.told`
+  change `if restarted or aheadOfTable then acknowledged else prior.deliveredUpTo` to `if restarted then 0 else prior.deliveredUpTo`
   caught by heard
 }
 
 /// A satellite delivers the duplicates that restarted parents forward.
 mutant DeliversAgain of Satellite on SatellitesRetold {
-  change `when not isRepeated(get(heard, from), messageId, payload) else "the message was delivered before a gap"` to ``
+  change `when not isDuplicate(get(deliveredIds, from), messageId, payload) else "the message was delivered before a gap"` to ``
   caught by once
 }
 
 /// A parent multicasts a satellite's message before it knows the satellite's incarnation.
 mutant TellsBeforeWelcome of Parent on SatellitesRestart {
-  change `session.life > 0` to `true`
+  change `session.incarnation > 0` to `true`
   caught by once
 }
 
 /// Each parent records itself as the sender of every claim.
 mutant ClaimIsOurs of Parent on SatellitesCut {
-  change `known[satellite].whose := Claimed(parent: from,` to `known[satellite].whose := Claimed(parent: self,`
+  change `known[satellite].owner := Claimed(parent: from,` to `known[satellite].owner := Claimed(parent: self,`
   caught by agreed
 }
 
 /// A parent continues to serve a satellite that has moved.
 mutant ServesTheMoved of Parent on SatellitesDrained {
-  change `close(satellite) parting := parting + { satellite }` to `parting := parting + { satellite }`
+  change `close(satellite) handingOver := handingOver + { satellite }` to `handingOver := handingOver + { satellite }`
   caught by serves
 }
 
 /// A satellite that moves is released before the next parent has it.
 mutant ReleasesFirst of Parent on SatellitesMoved {
-  change `close(satellite) parting := parting + { satellite }` to `release(satellite)`
+  change `close(satellite) handingOver := handingOver + { satellite }` to `release(satellite)`
   caught by seamless
 }
 
@@ -138,7 +138,7 @@ mutant LeavesOnFailover of Parent on SatellitesGrouped {
 
 /// A satellite that no parent can take stays in its groups.
 mutant NeverDown of Parent on SatellitesFull {
-  change `dismiss(satellite) known[satellite].gone := true` to `known[satellite].gone := true`
+  change `leaveAllGroups(satellite) known[satellite].gone := true` to `known[satellite].gone := true`
   caught by down
 }
 
@@ -156,13 +156,13 @@ mutant ObeysStrangers of Satellite on SatellitesStrange {
 
 /// A satellite stops before the ring has been informed of its shutdown.
 mutant LeavesUnheard of Satellite on SatellitesLeave {
-  change `arm farewell` to `emit ParentLeft`
+  change `arm leaveTimeout` to `emit ParentLeft`
   caught by known
 }
 
 /// No parent adopts the satellites of a crashed parent.
 mutant AdoptsNobody of Parent on SatellitesAdopted {
-  change `if k.tried == {} { place(s) } else { retryLater() }` to `if k.life == 0 { place(s) }`
+  change `if k.tried == {} { assign(s) } else { retryLater() }` to `if k.incarnation == 0 { assign(s) }`
   caught by adopted
 }
 
@@ -180,31 +180,31 @@ mutant CountsLateStragglers of Parent on SatellitesStraggle {
 
 /// Parents that have lost their state are refused until their ring ids have caught up.
 mutant WaitsForRingIds of Satellite on SatellitesAmnesia {
-  change `if other == None and not leaving { send Ahead(bond: theirs, reached: reached) to peer }` to ``
+  change `if other == None and not leaving { send StaleEpoch(epoch: theirs, reached: reached) to peer }` to ``
   caught by welcome
 }
 
 /// A satellite's sequence number goes backwards when a ring id recurs.
 mutant GoesBackWithTheRing of Satellite on SatellitesRecur {
-  change `if earlier(bond, last ?? bond) then last ?? bond else bond` to `bond`
+  change `if precedes(sessionEpoch, last ?? sessionEpoch) then last ?? sessionEpoch else sessionEpoch` to `sessionEpoch`
   caught by onwards
 }
 
 /// A satellite whose epoch includes a ring offset waits for a snapshot that never comes.
 mutant LeadsWithoutRoster of Parent on SatellitesAmnesiaCut {
-  change `if lead > 0 { snapshot(satellite, false) }` to ``
+  change `if ringOffset > 0 { snapshot(satellite, false) }` to ``
   caught by adopted
 }
 
 /// A parent is not notified that a rival has claimed its satellite, and holds the satellite for ever.
 mutant LeavesParentUntold of Satellite on SatellitesRivals {
-  change `if other != None { send Taken(bond: bond) to other ?? peer }` to ``
+  change `if other != None { send SessionRefused(epoch: sessionEpoch) to other ?? peer }` to ``
   caught by adopted
 }
 
 /// A parent that rejoins has missed messages of a satellite, but its groups do not see the satellite leave.
 mutant ReturnsWithoutGap of Parent on SatellitesReturn {
-  change `if theirs.told > ours.told or theirs.born != ours.born { show(s, {}) }` to ``
+  change `if theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch { reconcileProcesses(s, {}) }` to ``
   caught by noHiddenGap
 }
 
@@ -216,7 +216,7 @@ mutant ReloadOvertaken of Parent on SatellitesReloads {
 
 /// A satellite that a reload removes stays in the table.
 mutant NeverUnlists of Parent on SatellitesReloads {
-  change `if unlisted != {} { emit Tell(Unlists(unlisted)) }` to ``
+  change `if unlisted != {} { emit ParentMulticast(RemoveSatellites(unlisted)) }` to ``
   caught by goes
 }
 
@@ -230,13 +230,13 @@ mutant ForgetsTheUnlisted of Parent on SatellitesRelisted {
 
 /// A satellite joins its groups again whenever it changes its parent.
 mutant JoinsAgain of Parent on SatellitesGrouped {
-  change `if restarted or aheadOfTable or prior.gone { dismiss(satellite)` to `if true {`
+  change `if restarted or aheadOfTable or prior.gone { leaveAllGroups(satellite)` to `if true {`
   caught by joinsOnce
 }
 
 /// A parent without quorum forgets that its groups have seen a satellite leave.
 mutant LeavesAgain of Parent on SatellitesReturn {
-  change `directory := withOwn(directory, satellite, now)` to ``
+  change `directory := withProcesses(directory, satellite, now)` to ``
   caught by leavesOnce
 }
 
@@ -248,7 +248,7 @@ mutant BackUnnoted of RemoteNodes on RemoteNoted {
 
 /// Satellites miss a message that was delivered on a ring without quorum, and their parent, which was not on that ring, reports no gap.
 mutant HidesLapse of Parent on SatellitesLapse {
-  change `lapsed := Some(here())` to ``
+  change `missedAt := Some(here())` to ``
   caught by unbroken
 }
 

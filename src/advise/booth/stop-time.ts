@@ -1,6 +1,6 @@
 import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
-import { asRecorded, befallen, gathered } from '../../../gen/survival/faults.ts'
+import { applyEvent, asRecorded, bringAllUp } from '../../../gen/survival/faults.ts'
 import { rec } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import { type Decision, decideOn } from '../../policy/decide.ts'
@@ -30,9 +30,9 @@ export interface StopTime {
  */
 export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | undefined {
   const site = siteOf(input.document, input)
-  const { at, survey } = new Reactor(site, newTally()).settle(gathered(asRecorded(input.cib), site))
+  const { at, survey } = new Reactor(site, newTally()).settle(bringAllUp(asRecorded(input.cib), site))
   return ticket => {
-    const { cib } = befallen(at, survey, site, rec({ kind: 'TicketLost' as const, ticket }))
+    const { cib } = applyEvent(at, survey, site, rec({ kind: 'TicketLost' as const, ticket }))
     const decision = decideOn({ ...input, cib })
     const dependents = dependentsOf(decision.work, ticket)
     return dependents.length === 0 ? undefined : stopTime(decision, dependents, fenceTimes(decision, site))

@@ -1,4 +1,4 @@
-import { cleaned } from '../../../gen/survival/faults.ts'
+import { cleanUpResources } from '../../../gen/survival/faults.ts'
 import { shellWord } from '../../core/shell.ts'
 import { setOf } from '../../core/value.ts'
 import type { Element } from '../../formats/cib/xml.ts'
@@ -68,7 +68,7 @@ export function setResourceDefault(name: string, value: string): CibEdit {
 
 export function cleanUp(name: string): Change {
   const text = `repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
-  return { text, ids: [], apply: scope => ({ ...scope, start: cleaned(scope.start, setOf([name])) }) }
+  return { text, ids: [], apply: scope => ({ ...scope, start: cleanUpResources(scope.start, setOf([name])) }) }
 }
 
 function withPair(children: Element[], at: Element, set: string, name: string, value: string): Element[] {

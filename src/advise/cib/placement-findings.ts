@@ -1,5 +1,5 @@
 import type { Work_ } from '../../../gen/policy/state.ts'
-import { type Bar, barsTo } from '../../../gen/survival/lacks.ts'
+import { type Bar, obstaclesToStart } from '../../../gen/survival/lacks.ts'
 import type { Service, Survey } from '../../../gen/survival/survey.ts'
 import { cleanUp } from './changes.ts'
 import { barsText } from './event-text.ts'
@@ -22,7 +22,11 @@ export function placementFindings(
   const all = [...services].flatMap(([name, service]) =>
     service.hosts.size === 0
       ? []
-      : { name, service, bars: barsTo(work, service.instance).items.filter(one => !service.hosts.has(one.host)) },
+      : {
+          name,
+          service,
+          bars: obstaclesToStart(work, service.instance).items.filter(one => !service.hosts.has(one.host)),
+        },
   )
   return [
     ...all.flatMap(one => (one.service.expires ? [] : permanentFailCountBans(one, subject))),

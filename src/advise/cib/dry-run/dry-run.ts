@@ -1,7 +1,7 @@
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
 import { optionsOf, unarmed } from '../../../../gen/policy/unpack/options.ts'
-import { befallen, cleaned } from '../../../../gen/survival/faults.ts'
+import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts'
 import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members, type Situation } from '../../../../gen/survival/situation.ts'
@@ -121,8 +121,9 @@ function settled(root: Element, proposal: Proposal, now: number): Settled {
 function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): Situation {
   const { cib } = start
   const host = cib.nodes.items.findIndex(one => one.name === fence)
-  if (members(cib).has(host)) return befallen(start, planOf(cib).survey, site, rec({ kind: 'NodeLost' as const, host }))
-  const clean = cleaned(start, setOf(cleanup?.resources ?? [])).cib.nodes
+  if (members(cib).has(host))
+    return applyEvent(start, planOf(cib).survey, site, rec({ kind: 'NodeLost' as const, host }))
+  const clean = cleanUpResources(start, setOf(cleanup?.resources ?? [])).cib.nodes
   const nodes = cib.nodes.items.map((one, at) => {
     if (one.name === confirmFenced) return asFenced(one)
     return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one

@@ -1,5 +1,5 @@
-import { asRecorded, gathered } from '../../../../gen/survival/faults.ts'
-import { doubled, type Scene } from '../../../../gen/survival/properties.ts'
+import { asRecorded, bringAllUp } from '../../../../gen/survival/faults.ts'
+import { multipleActive, type Scene } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members } from '../../../../gen/survival/situation.ts'
 import { setOf } from '../../../core/value.ts'
@@ -55,13 +55,13 @@ export async function searchCluster(
 ): Promise<SearchResults> {
   const given = scopeOf(document, input)
   const recorded = members(input.cib).size > 0 ? new Search(given, run) : undefined
-  const { start } = new Search({ ...given, start: gathered(given.start, given.site) }, run)
+  const { start } = new Search({ ...given, start: bringAllUp(given.start, given.site) }, run)
   const reduced = bounds.reduced ?? effortOf(start, bounds.faults) > maxUnreducedEffort
   const whole: Scope = { ...given, start: start.at, tries: reduced ? 'losses' : 'all' }
   const search = new Search(whole, run)
   const found = new Map(search.sightings)
   const twice = recorded
-    ? doubled(planOf(given.start.cib).survey).items.map(one => counterexampleOf(one, [], given))
+    ? multipleActive(planOf(given.start.cib).survey).items.map(one => counterexampleOf(one, [], given))
     : []
   const isLong = bounds.faults > 0 && effortOf(start, 1) > earlyReportEffort
   onPhase('the loss of each node')

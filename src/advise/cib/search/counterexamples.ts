@@ -1,5 +1,5 @@
 import { type Event, isRepair } from '../../../../gen/survival/faults.ts'
-import { leastFaults, type Violation } from '../../../../gen/survival/properties.ts'
+import { minimumFaults, type Violation } from '../../../../gen/survival/properties.ts'
 import { List } from '../../../core/value.ts'
 import type { Scope } from './scope.ts'
 
@@ -14,7 +14,7 @@ export interface Counterexample {
 }
 
 export function counterexampleOf(violation: Violation, events: readonly Event[], scope: Scope): Counterexample {
-  const faults = Math.max(faultsIn(events), leastFaults(violation, new List(events)))
+  const faults = Math.max(faultsIn(events), minimumFaults(violation, new List(events)))
   return { key: `${violation.kind} ${subjectOf(violation, events.at(-1))}`, violation, events, faults, scope }
 }
 

@@ -1,16 +1,16 @@
 import { hash } from 'node:crypto'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
-import { befallen, type Event, parted, type Site_ } from '../../../../gen/survival/faults.ts'
+import { applyEvent, type Event, partitionOf, type Site_ } from '../../../../gen/survival/faults.ts'
 import {
   disturbances,
   type Finish,
-  mayGoOn,
+  mayKeepRunning,
   type Scene,
+  splitViolations,
   type Violation,
-  violationsApart,
   violationsIn,
 } from '../../../../gen/survival/properties.ts'
-import { carriedOut, mostRounds, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
+import { executePlan, maxTransitions, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
 import type { Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
 
@@ -48,12 +48,12 @@ export class Reactor {
   /** Applies an event, and returns the resulting scene with its violations. */
   step(start: Scene, was: Scene, event: Event): { readonly scene: Scene; readonly violations: readonly Violation[] } {
     const { fencer } = this.#site
-    const afterEvent = befallen(was.at, was.survey, this.#site, event)
+    const afterEvent = applyEvent(was.at, was.survey, this.#site, event)
     const scene = this.settle(afterEvent)
     const violations = [...violationsIn(scene, start.survey), ...disturbances(was, event, scene)]
-    if (event.kind === 'NodeLost' && mayGoOn(fencer, afterEvent, event.host)) {
-      const alone = this.settle(parted(was.at, setOf([event.host])))
-      violations.push(...violationsApart(fencer, was, event.host, scene, alone))
+    if (event.kind === 'NodeLost' && mayKeepRunning(fencer, afterEvent, event.host)) {
+      const alone = this.settle(partitionOf(was.at, setOf([event.host])))
+      violations.push(...splitViolations(fencer, was, event.host, scene, alone))
     }
     return { scene, violations }
   }
@@ -65,12 +65,12 @@ export class Reactor {
     for (let at = from; ; ) {
       const key = keyOf(at.cib)
       const plan = this.plan(at.cib, key)
-      const cycle = rounds.length < mostRounds(at.cib) ? keys.indexOf(key) : rounds.length - 2
+      const cycle = rounds.length < maxTransitions(at.cib) ? keys.indexOf(key) : rounds.length - 2
       if (plan.steps.size === 0 || cycle >= 0) {
         const finish = plan.steps.size === 0 ? rests : finishOf(rounds.slice(cycle))
         return rec({ at, survey: plan.survey, finish, done: actionsOf(rounds) })
       }
-      const round = carriedOut(at, plan, this.#site.fencer)
+      const round = executePlan(at, plan, this.#site.fencer)
       keys.push(key)
       rounds.push(round)
       at = round.at

@@ -1,4 +1,4 @@
-import { confined, type Site_ } from '../../../../gen/survival/faults.ts'
+import { type Site_, withConfiguration } from '../../../../gen/survival/faults.ts'
 import type { Situation } from '../../../../gen/survival/situation.ts'
 import type { SortedSet } from '../../../core/value.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
@@ -19,5 +19,5 @@ export interface Scope {
 /** The same cluster in the same state, with another configuration. */
 export function reconfigured(scope: Scope, root: Element): Scope {
   const bare = { ...root, children: root.children.filter(one => one.name !== 'status') }
-  return { ...scope, root: bare, start: confined(scope.start, inputOf(bare, scope.start.cib.now).cib) }
+  return { ...scope, root: bare, start: withConfiguration(scope.start, inputOf(bare, scope.start.cib.now).cib) }
 }
