@@ -6,7 +6,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker, same } from '../../src/core/value.ts'
 import { type NodeEntry, type Promotion, PromotionShape } from '../policy/cib.ts'
-import { type Block, type Rule, type Value, ValueShape, merged, nobody } from '../policy/values.ts'
+import { type Block, type Rule, type Value, ValueShape, emptyContext, merged } from '../policy/values.ts'
 
 /** The types of transient node attributes, and their conversion to scheduler input. */
 
@@ -146,7 +146,7 @@ export function withAttributes(node: NodeEntry, values: SortedMap<string, Attrib
       node2 = alter(node2, { promotions: concat(List.of<Promotion>(score), node2.promotions) })
     } else {}
     if (value.health) {
-      const old = get(merged(node2.permanent, nobody), name2)
+      const old = get(merged(node2.permanent, emptyContext), name2)
       const at2 = first(
         new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '44:66'), old))),
       )

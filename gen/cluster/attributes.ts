@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '73acade3da833be8c799ee54f6d4058519823e25019af5fb21a4eb9dc5337d82',
+  hash: '4f691e79777222b44c6ff7b274f07fc90a9208bd45417ed67ba069a8d7f95409',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

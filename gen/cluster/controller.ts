@@ -249,7 +249,7 @@ import {
 } from '../cluster/ticket-loss.ts'
 import type { Cib, History } from '../policy/cib.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
-import { type Value, merged, nobody, time, truth } from '../policy/values.ts'
+import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
   RegularShape,
@@ -1897,7 +1897,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
       ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:30:13'),
+    wait: int(durationValue(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:30:13'),
     redefined,
   }))
 }
@@ -2422,7 +2422,7 @@ function idle({ state }: ControllerReading): boolean {
 
 /** The cluster properties. (spec/cluster/controller.mu:179) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
-  return merged(state.replica.cluster.cib.settings, nobody)
+  return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
 /** A node's history after the result of an operation. (spec/cluster/controller.mu:181) */
@@ -2432,7 +2432,7 @@ function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Endin
 
 /** spec/cluster/controller.mu:183 */
 function isStartFailureFatal(x: ControllerReading): boolean {
-  return truth(settings(x), 'start-failure-is-fatal', true)
+  return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
 /**
@@ -2469,7 +2469,10 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
 
 /** The `shutdown-escalation` property. (spec/cluster/controller/shutdown.mu:14) */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, 'spec/cluster/controller/shutdown.mu:14:29')
+  return int(
+    durationValue(settings(x), 'shutdown-escalation', 1200000) * 1,
+    'spec/cluster/controller/shutdown.mu:14:29',
+  )
 }
 
 /**
@@ -2503,7 +2506,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
   return Request$({
     name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:188:13').name,
     action,
-    timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
+    timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
       : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:191:44'),
@@ -2666,7 +2669,7 @@ const sites: readonly Site[] = [
   /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 5, text: 'backlog := {}', field: 'backlog' },
   /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
   /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 167, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 168, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 168, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
   /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 7, text: 'vacant[ticket] := not partial and isVacated(transition.work, all, ticket)', field: 'vacant' },
   /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'vacant[ticket] and not done' },
   /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 8, text: 'handsOver(transition.work, steps)' },
@@ -2921,7 +2924,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'ef29f78556904638875537e703aa70849a6fa9d62ecea1422e53177861274223',
+  hash: 'ff8cd3a79c9c026c498b1130d51ebea308c11749c4dd0611327db3d2d04916c4',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '63005f2721fc7b63b527931ad2d46da91147ff89eeecb1f633e612f9c5f8ea3f',
+  hash: '63c60bd8da6ba44b7c5207007213d8d2aaf33c897dd4481900be83df3a8edd60',
   config: settings.fields,
   phases: [],
   state: rules.state,

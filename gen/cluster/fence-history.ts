@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'b8bf83d6dd5697ec257c677503d37b2c67c06a588c4e0598e80371482acd0c75',
+  hash: '2c831973503d08ce4f0c2b5855f6df7ab556d706dc2810bb5ece159d9c379e2e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '8c1adefa22527bc66d42078c94822de3e95b7f77b288eb9490ea1bbb1396b9fc',
+  hash: 'fef3afb0eec4d44782bc993fdc921e464eb65d9851e6a31dd766582438d46263',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'fb3d37074fd9d82af8fcff1acfa1c9354fdff3854e81abbaae00e70ba24481b3',
+  hash: '415ba7a91ce7abbe7a875729ad8de972aa1ead8e958f0b9a17709e90bdfc2d5a',
   config: settings.fields,
   phases: [],
   state: rules.state,

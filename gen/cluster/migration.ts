@@ -38,11 +38,11 @@ import {
 import { lineage } from '../cluster/recovery.ts'
 import { type Deed, type Step, hostOf, jobOf, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
-import { recurring } from '../policy/actions/actions.ts'
+import { monitorKey } from '../policy/actions/actions.ts'
 import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
-import { type Work_, current } from '../policy/state.ts'
+import { type Work_, activeNodeOf } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { type Block, type Rule, type Value, truth } from '../policy/values.ts'
+import { type Block, type Rule, type Value, boolValue } from '../policy/values.ts'
 
 /**
  * Live migration. `migrate_to` is the only action that activates a resource on a node other than the one that runs the action. After
@@ -59,7 +59,7 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:135)
+ * (spec/cluster/migration.mu:138)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -79,7 +79,7 @@ const Route$ = maker<Route>('source', 'target')
 
 /** spec/cluster/migration.mu:20 */
 export function allows(blocks: List<Block>): boolean {
-  return blocks.items.some(b => truth(b.values, 'allow-migrate', false))
+  return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
 /**
@@ -94,7 +94,7 @@ export function migratable(cib: Cib): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
       e => itemAt(cib.resources, e, '29:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '29:94').meta)))
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '29:97').meta)))
     ).map(e => itemAt(cib.resources, e, '27:5').name),
   )
 }
@@ -158,7 +158,7 @@ export function withReprobes(
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
       r => has(doubted, itemAt(work.resources, r, '62:11').name) && !itemAt(work.resources, r, '62:53').removed
-    ).map(r => jobOf(work, r, 'monitor', recurring(0))),
+    ).map(r => jobOf(work, r, 'monitor', monitorKey(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
@@ -273,26 +273,26 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:138) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:141) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '140:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '143:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:144 */
+/** spec/cluster/migration.mu:147 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, current(work, r) ?? 0, '145:17').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '145:76').place ?? 0, '145:65').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '149:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '150:24').place ?? 0, '150:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:148)
+ * (spec/cluster/migration.mu:154)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

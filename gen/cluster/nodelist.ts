@@ -550,7 +550,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: 'b429f40d7c694367e690afb50d34c0f1192f2b03311a325a5367226c88940fc8',
+  hash: '956b38b4c1dee999dc301bfc9db852ec677c95dc3ce88dd67303ef9dc1633e52',
   config: settings.fields,
   phases: [],
   state: rules.state,

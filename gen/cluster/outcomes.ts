@@ -35,7 +35,7 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
  * A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
  *
  * The numbers are Pacemaker's. Execution status -1 is pending, and 0 is done. Exit code 0 is success, 5 not installed, 7 not running,
- * 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `Outcome` with `latest` set is the record of the last
+ * 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `latest` set is the record of the last
  * failure.
  */
 
@@ -470,7 +470,7 @@ export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   return now
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:260) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:262) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -482,7 +482,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
   })
 }
 
-/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:270) */
+/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:272) */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
@@ -497,7 +497,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:279)
+ * (spec/cluster/outcomes.mu:281)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -508,7 +508,7 @@ export function withoutHistory(own: Own, name2: string): Own {
 
 /**
  * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
- * (spec/cluster/outcomes.mu:286)
+ * (spec/cluster/outcomes.mu:288)
  */
 export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
@@ -516,7 +516,7 @@ export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedS
 
 /**
  * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
- * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:290)
+ * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:292)
  */
 export function keptByCleanup(
   own: Own,
@@ -533,7 +533,7 @@ export function keptByCleanup(
 
 /**
  * Deletes the fail counts of these resources, and their histories except for the `kept` instances.
- * (spec/cluster/outcomes.mu:297)
+ * (spec/cluster/outcomes.mu:299)
  */
 export function withHistoriesErased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
   return alter(own, {
@@ -548,7 +548,7 @@ export function withHistoriesErased(own: Own, names: SortedSet<string>, kept: So
 
 /**
  * Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
- * (spec/cluster/outcomes.mu:307)
+ * (spec/cluster/outcomes.mu:309)
  */
 export function stopAgain(h: History): History {
   return alter(h, {
@@ -562,7 +562,7 @@ export function stopAgain(h: History): History {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:316)
+ * (spec/cluster/outcomes.mu:318)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
@@ -572,7 +572,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:325) */
+/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:328) */
 export function withoutMonitor(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -581,7 +581,7 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:329) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:332) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -596,7 +596,7 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:340)
+ * (spec/cluster/outcomes.mu:343)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
@@ -604,7 +604,7 @@ export function withUnfencedMark(own: Own): Own {
 
 /**
  * Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
- * (spec/cluster/outcomes.mu:351)
+ * (spec/cluster/outcomes.mu:354)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -614,7 +614,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:360) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:365) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -623,7 +623,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending operation may have left it running.
- * (spec/cluster/outcomes.mu:366)
+ * (spec/cluster/outcomes.mu:371)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -85,7 +85,7 @@ export function asOffline(node: NodeEntry, clean: boolean, active: List<History>
 
 /**
  * Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
- * (spec/cluster/peers.mu:53)
+ * (spec/cluster/peers.mu:59)
  */
 export function asLost(node: NodeEntry): NodeEntry {
   return alter(node, {
@@ -93,20 +93,20 @@ export function asLost(node: NodeEntry): NodeEntry {
   })
 }
 
-/** Marks a node as fenced. (spec/cluster/peers.mu:62) */
+/** Marks a node as fenced. (spec/cluster/peers.mu:68) */
 export function asFenced(node: NodeEntry): NodeEntry {
   return asOffline(node, true, List.of<History>())
 }
 
 /**
  * Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
- * (spec/cluster/peers.mu:64)
+ * (spec/cluster/peers.mu:70)
  */
 export function asShutDown(node: NodeEntry): NodeEntry {
   return asOffline(node, true, activeIn(nodeHistoryOf(node)))
 }
 
-/** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:67) */
+/** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:73) */
 export function asOnline(node: NodeEntry, own: Own): NodeEntry {
   return alter(node, {
     transient: own.transient,
@@ -117,7 +117,7 @@ export function asOnline(node: NodeEntry, own: Own): NodeEntry {
 
 /**
  * Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
- * (spec/cluster/peers.mu:75)
+ * (spec/cluster/peers.mu:83)
  */
 export function withNodeHistory(node: NodeEntry, own: Own): NodeEntry {
   const p = node.peer

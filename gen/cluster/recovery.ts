@@ -23,8 +23,8 @@ import type { Cib, ResourceEntry } from '../policy/cib.ts'
 import type { Transition } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import type { Action, Resource, Task, Work_ } from '../policy/state.ts'
-import { timeoutOf, unexpired } from '../policy/unpack/failures.ts'
-import { merged, nobody, truth } from '../policy/values.ts'
+import { failureTimeoutOf, unexpiredFailCount } from '../policy/unpack/failures.ts'
+import { boolValue, emptyContext, merged } from '../policy/values.ts'
 
 /**
  * Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
@@ -167,7 +167,7 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
  */
 export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
   const resource = itemAt(work.resources, r, '79:18')
-  const count = unexpired(work, r, host, timeoutOf(work, r)).count
+  const count = unexpiredFailCount(work, r, host, failureTimeoutOf(work, r)).count
   if (!resource.failed || count === 0) {
     return null
   }
@@ -202,7 +202,7 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   const own = lineage(cib, entry)
   let behind: SortedSet<number> = emptySet<number>()
   for (const parent of own.items.map(e => itemAt(cib.resources, e, '103:18'))) {
-    if (parent.sort === 'Group' && truth(merged(parent.meta, nobody), 'ordered', true)) {
+    if (parent.sort === 'Group' && boolValue(merged(parent.meta, emptyContext), 'ordered', true)) {
       behind = union(behind, setOf<number>(parent.members.items.filter(m => m > entry)))
     }
   }

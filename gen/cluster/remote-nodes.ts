@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '63094042adc8e8170897393723ca1763204b2601248cad5c462dc1bf51312e9b',
+  hash: 'c0ed54c5eaa7626316aecab0e561eb5bd3ad70acf6b4d8ac9e2d6b1dec0153bd',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

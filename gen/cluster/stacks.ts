@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '3f1324abb875cf0a1ec2978508bfc7ded27a2907eb3a157bd1b0e7156ba0c60f',
+  hash: '08721ba51b5d1e3519223357381a8a0968360a4fd07fe1dea37a3fc557a78ce7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -37,8 +37,8 @@ import {
   promoted,
   stopped,
 } from '../policy/state.ts'
-import { valuesOf_ } from '../policy/unpack/failures.ts'
-import { time } from '../policy/values.ts'
+import { operationOptions } from '../policy/unpack/failures.ts'
+import { durationValue } from '../policy/values.ts'
 
 /**
  * Converts the scheduler's transition graph to the steps that the controller executes. A step corresponds to a synapse of Pacemaker's
@@ -486,7 +486,7 @@ export function agentActionOf(task: Task): string {
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   const resource = itemAt(work.resources, r, '238:18')
   const entry = itemAt(work.cib.resources, resource.entry, '239:15')
-  const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
+  const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
     number: resource.unique ? resource.number : null,

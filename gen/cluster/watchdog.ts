@@ -59,7 +59,7 @@ import {
   ringNodesOf,
 } from '../cluster/messages.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
-import { merged, nobody, time } from '../policy/values.ts'
+import { durationValue, emptyContext, merged } from '../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
@@ -196,8 +196,12 @@ export const noWatchdogSettings: Terms = Terms$({ timeout: 0, hosts: emptySet<No
 
 /** spec/cluster/watchdog.mu:40 */
 export function watchdogSettingsOf(cluster: Cluster): Terms {
-  const given2 = merged(cluster.cib.settings, nobody)
-  const timeout = time(given2, 'fencing-watchdog-timeout', time(given2, 'stonith-watchdog-timeout', 0))
+  const given2 = merged(cluster.cib.settings, emptyContext)
+  const timeout = durationValue(
+    given2,
+    'fencing-watchdog-timeout',
+    durationValue(given2, 'stonith-watchdog-timeout', 0),
+  )
   const hosts = ringNodesOf(cluster)
   if (timeout === 0) {
     return alter(noWatchdogSettings, { hosts })
@@ -571,7 +575,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: 'e2d2cfc5f23a1b903e6b8347cab903838de37906d68dc65a62b2edf7a5d24172',
+  hash: 'dccf0ef801edcee2037b81e7469026550abd6fba8202105a1b00b0be39776544',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -875,7 +879,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: 'cf413e5bcf60878a111ade4946648f1aaefe8d2fcd0a9f9df077240f864d2cf0',
+  hash: '73158c824897cf8a8f2f7dfc4cbc7da8295f0ffd71a00830d35377af6d7cd09d',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

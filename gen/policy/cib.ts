@@ -78,7 +78,7 @@ export type History = Rec & {
 
 /**
  * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
- * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:50)
+ * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:57)
  */
 export type Failures = Rec & {
   readonly name: string
@@ -90,12 +90,12 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:61) */
+/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:68) */
 export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
- * not in it; -1: it never was). (spec/policy/cib.mu:65)
+ * not in it; -1: it never was). (spec/policy/cib.mu:72)
  */
 export type Peer = Rec & {
   readonly member: number
@@ -105,7 +105,7 @@ export type Peer = Rec & {
   readonly histories: List<History>
 }
 
-/** A node with its attributes and status. (spec/policy/cib.mu:68) */
+/** A node with its attributes and status. (spec/policy/cib.mu:75) */
 export type NodeEntry = Rec & {
   readonly name: string
   readonly permanent: List<Block>
@@ -116,12 +116,12 @@ export type NodeEntry = Rec & {
   readonly peer: Peer | null
 }
 
-/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:80) */
+/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:87) */
 export type Party = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
- * (spec/policy/cib.mu:83)
+ * (spec/policy/cib.mu:90)
  */
 export type Location = Rec & {
   readonly name: string
@@ -133,7 +133,7 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:84 */
+/** spec/policy/cib.mu:91 */
 export type Colocation = Rec & {
   readonly name: string
   readonly dependent: Party
@@ -143,12 +143,12 @@ export type Colocation = Rec & {
   readonly influence: boolean | null
 }
 
-/** The `kind` of an ordering constraint. (spec/policy/cib.mu:86) */
+/** The `kind` of an ordering constraint. (spec/policy/cib.mu:100) */
 export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
 
 /**
  * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
- * (spec/policy/cib.mu:88)
+ * (spec/policy/cib.mu:102)
  */
 export type Order = Rec & {
   readonly name: string
@@ -164,7 +164,7 @@ export type Order = Rec & {
 /**
  * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which
  * matter for the forward and the inverse ordering respectively. Otherwise the ordering applies only if the two members are
- * `neighbours`, at which the sets meet. (spec/policy/cib.mu:101)
+ * `neighbours`, at which the sets meet. (spec/policy/cib.mu:115)
  */
 export type Among = Rec & {
   readonly order: Order
@@ -173,7 +173,7 @@ export type Among = Rec & {
   readonly neighbours: boolean
 }
 
-/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:103) */
+/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:117) */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -183,7 +183,7 @@ export type Ticket = Rec & {
 
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
- * (spec/policy/cib.mu:105)
+ * (spec/policy/cib.mu:119)
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
@@ -195,7 +195,7 @@ export type Constraint =
 
 /**
  * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
- * (spec/policy/cib.mu:114)
+ * (spec/policy/cib.mu:128)
  */
 export type Cib = Rec & {
   readonly now: number

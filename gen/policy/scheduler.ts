@@ -1,31 +1,25 @@
 // Written by `npm run gen` from spec/policy/scheduler.mu. Do not edit.
 
-import { alter, emptyMap, first, get, given, indices, negate, size, sortBy } from '../../src/core/ops.ts'
+import { alter, emptyMap, get, indices, negate, size, sortBy } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker, mapOf, same } from '../../src/core/value.ts'
-import { latest } from '../policy/actions/actions.ts'
-import { withChanges, withoutOldFailures } from '../policy/actions/changes.ts'
-import { planned } from '../policy/actions/collectives.ts'
-import { withFencing } from '../policy/actions/fencing.ts'
-import { withNotices } from '../policy/actions/notifications.ts'
-import { withProbes } from '../policy/actions/probes.ts'
-import { withContact, withMaintenance } from '../policy/actions/remote-orderings.ts'
-import { assigned } from '../policy/assign/assign.ts'
-import { prefer, replaced } from '../policy/assign/node-scores.ts'
+import { latestAction } from '../policy/actions/actions.ts'
+import { clearOrphanFailCounts, handleDefinitionChanges } from '../policy/actions/changes.ts'
+import { scheduleActions } from '../policy/actions/collectives.ts'
+import { scheduleFencingAndShutdowns } from '../policy/actions/fencing.ts'
+import { scheduleNotifications } from '../policy/actions/notifications.ts'
+import { scheduleProbes } from '../policy/actions/probes.ts'
+import { orderRemoteActions, scheduleMaintenanceUpdate } from '../policy/actions/remote-orderings.ts'
+import { assignResources } from '../policy/assign/assign.ts'
+import { addScore, replaceScores } from '../policy/assign/node-scores.ts'
 import type { Cib, Failures, Ticket } from '../policy/cib.ts'
-import { withColocation } from '../policy/constraints/colocations.ts'
-import { withHealth } from '../policy/constraints/health.ts'
-import { withInner } from '../policy/constraints/implicit.ts'
-import { withLocation, withLocations, withStickiness } from '../policy/constraints/locations.ts'
-import { withLocks } from '../policy/constraints/locks.ts'
-import { withOrder, withOrderAmong } from '../policy/constraints/orders.ts'
-import { withTicket } from '../policy/constraints/tickets.ts'
-import { withUnowned } from '../policy/constraints/unowned.ts'
-import { cautions, withCautions, withoutBlindStarts } from '../policy/graph/probe-orderings.ts'
-import { settled } from '../policy/graph/propagation.ts'
-import { tied } from '../policy/graph/relations.ts'
-import { graphOrder, kept, tiesBefore, waits, withoutDeadlocks } from '../policy/graph/synapses.ts'
+import { applyConstraints } from '../policy/constraints/configured.ts'
+import { addImplicitConstraints } from '../policy/constraints/implicit.ts'
+import { addProbeOrderings, blockUnprobedInstances, collectProbeOrderings } from '../policy/graph/probe-orderings.ts'
+import { propagateActionFlags } from '../policy/graph/propagation.ts'
+import { expandOrderings } from '../policy/graph/relations.ts'
+import { breakMigrationCycles, graphOrder, isInGraph, isInput, relationsBefore } from '../policy/graph/synapses.ts'
 import { infinity } from '../policy/scores.ts'
 import {
   type Action,
@@ -41,14 +35,14 @@ import {
   type Tie,
   WorkShape,
   type Work_,
-  nothing,
+  noIndices,
   topOf,
 } from '../policy/state.ts'
-import { isTired } from '../policy/unpack/failures.ts'
-import { withHistory } from '../policy/unpack/history.ts'
-import { hostsOf } from '../policy/unpack/nodes.ts'
+import { reachedThreshold } from '../policy/unpack/failures.ts'
+import { unpackHistory } from '../policy/unpack/history.ts'
+import { unpackNodes } from '../policy/unpack/nodes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
-import { withContainers, withResource } from '../policy/unpack/resources.ts'
+import { linkContainers, unpackResource } from '../policy/unpack/resources.ts'
 
 /**
  * The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage updates
@@ -93,11 +87,11 @@ const { itemAt } = partialOps(file)
 
 /**
  * An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
- * action can never run. (spec/policy/scheduler.mu:69)
+ * action can never run. (spec/policy/scheduler.mu:63)
  */
 export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
-/** The scheduler's result: the final state and the transition graph. (spec/policy/scheduler.mu:71) */
+/** The scheduler's result: the final state and the transition graph. (spec/policy/scheduler.mu:65) */
 export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
@@ -150,62 +144,62 @@ const Work$ = maker<Work_>(
 
 /**
  * Computes the transition for a CIB. The comment at the head of this file describes each stage.
- * (spec/policy/scheduler.mu:74)
+ * (spec/policy/scheduler.mu:68)
  */
 export function schedule(cib: Cib): Transition {
-  let work: Work_ = found(cib)
-  work = withHistory(work)
-  work = withConstraints(work)
-  work = withLimits(work)
-  work = withInner(work)
-  work = withChanges(work)
-  work = assigned(work)
-  work = withProbes(work)
-  work = withoutOldFailures(work)
-  work = planned(work)
-  work = withContact(work)
-  work = withFencing(work)
-  work = tied(work)
-  work = withoutBlindStarts(work)
-  const probeOrderings = cautions(work)
-  work = settled(work)
-  work = withCautions(work, probeOrderings)
-  work = withoutDeadlocks(work)
-  work = withNotices(work)
-  work = withMaintenance(work)
+  let work: Work_ = unpackConfiguration(cib)
+  work = unpackHistory(work)
+  work = applyConstraints(work)
+  work = applyThresholdsAndDiscovery(work)
+  work = addImplicitConstraints(work)
+  work = handleDefinitionChanges(work)
+  work = assignResources(work)
+  work = scheduleProbes(work)
+  work = clearOrphanFailCounts(work)
+  work = scheduleActions(work)
+  work = orderRemoteActions(work)
+  work = scheduleFencingAndShutdowns(work)
+  work = expandOrderings(work)
+  work = blockUnprobedInstances(work)
+  const probeOrderings = collectProbeOrderings(work)
+  work = propagateActionFlags(work)
+  work = addProbeOrderings(work, probeOrderings)
+  work = breakMigrationCycles(work)
+  work = scheduleNotifications(work)
+  work = scheduleMaintenanceUpdate(work)
   return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
 }
 
-/** The synapse of an action of the graph. (spec/policy/scheduler.mu:99) */
+/** The synapse of an action of the graph. (spec/policy/scheduler.mu:93) */
 export function synapse(work: Work_, a: number): Synapse {
-  const all = size(itemAt(work.before, a, '100:16')) === 0
-    ? nothing
-    : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
-  if (all.items.every(b => kept(work, b))) {
-    return Synapse$({ action: a, inputs: all, missing: nothing })
+  const all = size(itemAt(work.before, a, '95:8')) === 0
+    ? noIndices
+    : new List<number>(relationsBefore(work, a).items.filter(t => isInput(work, t)).map(t => t.first))
+  if (all.items.every(b => isInGraph(work, b))) {
+    return Synapse$({ action: a, inputs: all, missing: noIndices })
   }
   return Synapse$({
     action: a,
-    inputs: new List<number>(all.items.filter(b2 => kept(work, b2))),
-    missing: new List<number>(all.items.filter(b3 => !kept(work, b3))),
+    inputs: new List<number>(all.items.filter(b2 => isInGraph(work, b2))),
+    missing: new List<number>(all.items.filter(b3 => !isInGraph(work, b3))),
   })
 }
 
 /**
  * Builds the initial state from the options, nodes and resources, before any operation history is read.
- * (spec/policy/scheduler.mu:110)
+ * (spec/policy/scheduler.mu:107)
  */
-export function found(cib: Cib): Work_ {
+export function unpackConfiguration(cib: Cib): Work_ {
   const options = optionsOf(cib)
   let work: Work_ = Work$({
     cib,
     options,
-    hosts: hostsOf(cib, options),
+    hosts: unpackNodes(cib, options),
     resources: List.of<Resource>(),
     entries: mapOf<string, number>(
-      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '136:16').name, e] as const),
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '133:16').name, e] as const),
     ),
-    namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
+    namesakes: new List<List<number>>(cib.resources.items.map(() => noIndices)),
     top: List.of<number>(),
     locations: List.of<Spot>(),
     colocations: List.of<Pull>(),
@@ -227,145 +221,51 @@ export function found(cib: Cib): Work_ {
     shifts: List.of<Shift>(),
   })
   for (const e2 of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e2, '140:8').parent === null) {
-      work = withResource(work, e2, null, null, false)
+    if (itemAt(cib.resources, e2, '137:8').parent === null) {
+      work = unpackResource(work, e2, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '142:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '139:40').priority)])),
   })
-  return withContainers(work)
-}
-
-/**
- * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
- * (spec/policy/scheduler.mu:147)
- */
-export function withConstraints(work: Work_): Work_ {
-  let work2: Work_ = work
-  work2 = withHealth(work2)
-  for (const c of work2.cib.constraints.items) {
-    work2 = c.kind === 'Places'
-      ? given(
-          named(work2, c._1.resource),
-          it8 => it8 !== null ? withLocation(work2, alter(c._1, { resource: it8 })) : work2,
-        )
-      : c.kind === 'Together'
-          ? given(
-              named(work2, c._1.dependent.resource),
-              it6 =>
-                it6 !== null
-                  ? given(
-                      named(work2, c._1.primary.resource),
-                      it7 =>
-                        it7 !== null
-                          ? withColocation(
-                              work2,
-                              alter(c._1, {
-                                dependent: alter(c._1.dependent, { resource: it6 }),
-                                primary: alter(c._1.primary, { resource: it7 }),
-                              }),
-                            )
-                          : work2,
-                    )
-                  : work2,
-            )
-          : c.kind === 'Ordered'
-              ? given(
-                  named(work2, c._1.first),
-                  it4 =>
-                    it4 !== null
-                      ? given(
-                          named(work2, c._1.next),
-                          it5 => it5 !== null ? withOrder(work2, alter(c._1, { first: it4, next: it5 })) : work2,
-                        )
-                      : work2,
-                )
-              : c.kind === 'OrderedAmong'
-                  ? given(
-                      named(work2, c._1.order.first),
-                      it2 =>
-                        it2 !== null
-                          ? given(
-                              named(work2, c._1.order.next),
-                              it3 =>
-                                it3 !== null
-                                  ? withOrderAmong(
-                                      work2,
-                                      alter(c._1, { order: alter(c._1.order, { first: it2, next: it3 }) }),
-                                    )
-                                  : work2,
-                            )
-                          : work2,
-                    )
-                  : c.kind === 'Unowned'
-                      ? work2
-                      : given(
-                          named(work2, c._1.resource),
-                          it => it !== null ? withTicket(work2, alter(c._1, { resource: it })) : work2,
-                        )
-  }
-  work2 = withUnowned(work2)
-  work2 = withLocks(work2)
-  work2 = withLocations(work2)
-  work2 = withStickiness(work2)
-  return work2
-}
-
-/**
- * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
- * but only if history records an instance under the bare name. (spec/policy/scheduler.mu:195)
- */
-export function named(work: Work_, e: number): number | null {
-  const all = new List<number>(
-    itemAt(work.namesakes, e, '196:25').items.filter(r => itemAt(work.resources, r, '196:49').entry === e),
-  )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '197:44').number === null)))
-  if (r2 !== null) return r2
-  const r4 = first(
-    new List<number>(
-      all.items.filter(
-        r5 => itemAt(work.resources, r5, '199:47').renamed && itemAt(work.resources, r5, '199:77').alias === null
-      ),
-    ),
-  )
-  if (r4 !== null) return topOf(work, r4)
-  return null
+  return linkContainers(work)
 }
 
 /**
  * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
- * is also banned from every node that is not marked exclusive for it. (spec/policy/scheduler.mu:208)
+ * is also banned from every node that is not marked exclusive for it. (spec/policy/scheduler.mu:145)
  */
-export function withLimits(work: Work_): Work_ {
+export function applyThresholdsAndDiscovery(work: Work_): Work_ {
   let work2: Work_ = work
   const failingNodes = new List<number>(
-    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '209:60').failures) !== 0),
+    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '146:60').failures) !== 0),
   )
   let discovery: SortedMap<number, Discovery> | null = null as SortedMap<number, Discovery> | null
   let isMarked: List<boolean> = List.of<boolean>()
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '214:20')
+    const resource = itemAt(work2.resources, r, '151:20')
     for (const h2 of failingNodes.items) {
-      if (size(resource.members) === 0 && isTired(work2, r, h2) && latest(work2, r, 'ClearFailures', h2) === null) {
+      if (size(resource.members) === 0 &&
+        reachedThreshold(work2, r, h2) &&
+        latestAction(work2, r, 'ClearFailures', h2) === null) {
         const banned: number = resource.unique ? r : topOf(work2, r)
-        work2 = prefer(work2, banned, h2, negate(infinity), 'it failed there too often')
+        work2 = addScore(work2, banned, h2, negate(infinity), 'it failed there too often')
       }
     }
-    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '221:30').exclusive) {
+    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '160:30').exclusive) {
       if (!same(discovery, resource.discovery)) {
         discovery = resource.discovery
         isMarked = new List<boolean>(indices(work2.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
       }
-      const scores = itemAt(work2.resources, r, '226:20').scores
+      const scores = itemAt(work2.resources, r, '165:20').scores
       const limited = new List<number | null>(
         indices(scores).items.map(
-          h4 => itemAt(isMarked, h4, '227:25') || itemAt(scores, h4, '227:40') === null
-            ? itemAt(scores, h4, '227:63')
+          h4 => itemAt(isMarked, h4, '166:25') || itemAt(scores, h4, '166:40') === null
+            ? itemAt(scores, h4, '166:63')
             : negate(infinity)
         ),
       )
-      work2 = replaced(work2, r, limited, 'resource-discovery is exclusive')
+      work2 = replaceScores(work2, r, limited, 'resource-discovery is exclusive')
     }
   }
   return work2

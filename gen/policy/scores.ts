@@ -30,15 +30,15 @@ export function plus(a: number, b: number): number {
 }
 
 /** The weight with which a colocation of this score passes preferences on. (spec/policy/scores.mu:15) */
-export function factor(score: number): number {
-  return fdiv(float32(score), float32(infinity), '15:34')
+export function weightOf(score: number): number {
+  return fdiv(float32(score), float32(infinity), '15:36')
 }
 
 /**
  * Multiplies a score by a weight. If neither is zero, a product that rounds to zero becomes 1 or -1, by the sign of the weight.
  * (spec/policy/scores.mu:18)
  */
-export function share(score: number, weight: number): number {
+export function weightedScore(score: number, weight: number): number {
   const part = rounded(float(weight * float32(score), '19:22'))
   if (part !== 0 || score === 0 || weight === 0) {
     return clamped(part)

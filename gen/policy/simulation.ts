@@ -42,7 +42,7 @@ export const CueShape: RecordShape = {
  * transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
  * (spec/policy/simulation.mu:11)
  */
-export function rehearsed(actions: List<Cue>): List<number> {
+export function executionOrder(actions: List<Cue>): List<number> {
   let completed: List<boolean> = new List<boolean>(actions.items.map(() => false))
   let waiting: List<number> = indices(actions)
   let order: List<number> = List.of<number>()
@@ -56,14 +56,14 @@ export function rehearsed(actions: List<Cue>): List<number> {
       const urgent = action.priority >= infinity
       if ((urgent || action.pseudo || !aborted) &&
         action.inputs.items.every(
-          j => itemAt(completed, j, '22:82') && (urgent || !itemAt(actions, j, '22:114').fails)
+          j => itemAt(completed, j, '23:40') && (urgent || !itemAt(actions, j, '23:72').fails)
         )) {
-        completed = replaceAt(completed, i, true, '23:9')
+        completed = replaceAt(completed, i, true, '24:9')
         order = append(order, i)
         aborted = aborted || action.fails
       }
     }
-    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(completed, i2, '28:46')))
+    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(completed, i2, '29:46')))
   }
   return order
 }

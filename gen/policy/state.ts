@@ -356,7 +356,7 @@ export type Shift =
 
 /**
  * The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
- * (spec/policy/state.mu:349)
+ * (spec/policy/state.mu:351)
  */
 export type Work_ = Rec & {
   readonly cib: Cib
@@ -828,48 +828,48 @@ export const unpromoted: number = 3
 
 export const promoted: number = 4
 
-export const nothing: List<number> = List.of<number>()
+export const noIndices: List<number> = List.of<number>()
 
 /**
  * Whether a node is a full cluster node, in the corosync membership. A satellite (see unpack/nodes.mu) is a `ClusterMember` that
  * is not in it. (spec/policy/state.mu:59)
  */
-export function isOnRing(node: Host): boolean {
+export function isClusterNode(node: Host): boolean {
   return node.reach === 'Member' && !has(node.attributes, '#satellite')
 }
 
-/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:388) */
+/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:390) */
 export function allNamed(work: Work_, name2: string): List<number> {
   const e = get(work.entries, name2)
-  if (e !== null) return itemAt(work.namesakes, e, '389:14')
+  if (e !== null) return itemAt(work.namesakes, e, '391:14')
   return List.of<number>()
 }
 
 /**
  * The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
- * (spec/policy/state.mu:394)
+ * (spec/policy/state.mu:396)
  */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '396:9').parent !==
-    itemAt(work.resources, at2, '396:38').bundle; turn++) {
-    round(turn, 10, '396:3')
-    at2 = itemAt(work.resources, at2, '397:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '398:9').parent !==
+    itemAt(work.resources, at2, '398:38').bundle; turn++) {
+    round(turn, 10, '398:3')
+    at2 = itemAt(work.resources, at2, '399:11').parent ?? at2
   }
   return at2
 }
 
-/** Whether a node can run resources. (spec/policy/state.mu:403) */
+/** Whether a node can run resources. (spec/policy/state.mu:405) */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
- * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:407)
+ * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:410)
  */
-export function current(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '408:18')
+export function activeNodeOf(work: Work_, r: number): number | null {
+  const resource = itemAt(work.resources, r, '411:18')
   const m = resource.migration
   if (m !== null) {
     if (includes(resource.active, m.source)) {
@@ -883,7 +883,7 @@ export function current(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '413:58').online && !itemAt(work.hosts, h2, '413:87').unclean
+          h2 => itemAt(work.hosts, h2, '416:58').online && !itemAt(work.hosts, h2, '416:87').unclean
         ),
       ),
     )
@@ -894,46 +894,46 @@ export function current(work: Work_, r: number): number | null {
 
 /**
  * The current role of a primitive, or the highest role among the members of a group or clone.
- * (spec/policy/state.mu:421)
+ * (spec/policy/state.mu:424)
  */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '422:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '425:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '423:11').members) === 0
-            ? itemAt(work.resources, r, '423:48').role
+        : size(itemAt(work.resources, r, '426:11').members) === 0
+            ? itemAt(work.resources, r, '426:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '424:38').members.items.map(m => roleOf(work, m))),
-                '424:8',
+                new List<number>(itemAt(work.resources, r, '427:38').members.items.map(m => roleOf(work, m))),
+                '427:8',
               )
     },
-    '421:1',
+    '424:1',
   )
 }
 
-/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:427) */
-export function nextOf(work: Work_, r: number): number {
+/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:430) */
+export function nextRoleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '428:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '431:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '429:11').members) === 0
-            ? itemAt(work.resources, r, '429:48').next
+        : size(itemAt(work.resources, r, '432:11').members) === 0
+            ? itemAt(work.resources, r, '432:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '430:38').members.items.map(m => nextOf(work, m))),
-                '430:8',
+                new List<number>(itemAt(work.resources, r, '433:42').members.items.map(m => nextRoleOf(work, m))),
+                '433:8',
               )
     },
-    '427:1',
+    '430:1',
   )
 }
 
-/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:433) */
-export function placesOf(work: Work_, r: number): List<number> {
+/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:436) */
+export function assignedNodesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '434:18')
+      const resource = itemAt(work.resources, r, '437:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -941,7 +941,7 @@ export function placesOf(work: Work_, r: number): List<number> {
       }
       let all: List<number> = List.of<number>()
       for (const m of resource.members.items) {
-        for (const h2 of placesOf(work, m).items) {
+        for (const h2 of assignedNodesOf(work, m).items) {
           if (!includes(all, h2)) {
             all = append(all, h2)
           }
@@ -949,15 +949,15 @@ export function placesOf(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '433:1',
+    '436:1',
   )
 }
 
-/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:451) */
-export function placeOf(work: Work_, r: number): number | null {
-  if (size(itemAt(work.resources, r, '452:6').members) === 0) {
-    return itemAt(work.resources, r, '452:47').place
+/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:454) */
+export function assignedNodeOf(work: Work_, r: number): number | null {
+  if (size(itemAt(work.resources, r, '455:6').members) === 0) {
+    return itemAt(work.resources, r, '455:47').place
   }
-  const all = placesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '454:38') : null
+  const all = assignedNodesOf(work, r)
+  return size(all) === 1 ? itemAt(all, 0, '457:38') : null
 }

@@ -71,7 +71,7 @@ export type About = Rec & {
   readonly interval: number
 }
 
-/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:26) */
+/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:33) */
 export type Block = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
 
 export const ValueShape: RecordShape = {
@@ -170,7 +170,7 @@ export const BlockShape: RecordShape = {
 const About$ = maker<About>('attributes', 'class', 'provider', 'type', 'operation', 'interval')
 
 /** The empty context. */
-export const nobody: About = About$({
+export const emptyContext: About = About$({
   attributes: emptyMap<string, Value>(),
   class: '',
   provider: '',
@@ -179,7 +179,7 @@ export const nobody: About = About$({
   interval: 0,
 })
 
-/** spec/policy/values.mu:31 */
+/** spec/policy/values.mu:45 */
 export function holds(rule: Rule, context: About): boolean {
   return nested(
     () => {
@@ -197,7 +197,7 @@ export function holds(rule: Rule, context: About): boolean {
       }
       if (rule.kind === 'Attribute') {
         const { name: name2, test, than, as: as2 } = rule
-        return passes(get(context.attributes, name2), test, than, as2)
+        return passesTest(get(context.attributes, name2), test, than, as2)
       }
       if (rule.kind === 'Agent') {
         const { class: class2, provider, type: type2 } = rule
@@ -208,48 +208,48 @@ export function holds(rule: Rule, context: About): boolean {
       const { name: name3, interval } = rule
       return name3 === context.operation && (interval ?? context.interval) === context.interval
     },
-    '31:1',
+    '45:1',
   )
 }
 
 /**
  * Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
- * (spec/policy/values.mu:44)
+ * (spec/policy/values.mu:58)
  */
 export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boolean {
   if (rule.kind === 'Attribute') {
     const { name: name2, test, than, as: as2 } = rule
-    return passes(get(attributes, name2), test, than, as2)
+    return passesTest(get(attributes, name2), test, than, as2)
   }
-  return holds(rule, alter(nobody, { attributes }))
+  return holds(rule, alter(emptyContext, { attributes }))
 }
 
-/** spec/policy/values.mu:49 */
-export function passes(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
+/** spec/policy/values.mu:63 */
+export function passesTest(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
   if (test === 'Undefined') return false
-  if (test === 'Equal') return order(value, than, as2) === 0
-  if (test === 'Unequal') return order(value, than, as2) !== 0
-  if (test === 'Less') return order(value, than, as2) < 0
-  if (test === 'AtMost') return order(value, than, as2) <= 0
-  if (test === 'More') return order(value, than, as2) > 0
-  return order(value, than, as2) >= 0
+  if (test === 'Equal') return compareValues(value, than, as2) === 0
+  if (test === 'Unequal') return compareValues(value, than, as2) !== 0
+  if (test === 'Less') return compareValues(value, than, as2) < 0
+  if (test === 'AtMost') return compareValues(value, than, as2) <= 0
+  if (test === 'More') return compareValues(value, than, as2) > 0
+  return compareValues(value, than, as2) >= 0
 }
 
-/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:64) */
-export function order(a: Value, b: Value, as2: Kind): number {
+/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:78) */
+export function compareValues(a: Value, b: Value, as2: Kind): number {
   const x2: number | null = (as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null) as number | null
   const y: number | null = (as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null) as number | null
   if (x2 !== null && y !== null) {
-    return int((x2 ?? 0) - (y ?? 0), '67:39')
+    return int((x2 ?? 0) - (y ?? 0), '81:39')
   }
   return a.text === b.text ? 0 : compare(a.text, b.text) < 0 ? -1 : 1
 }
 
 /**
  * Merges the sets whose rules hold. The first set that defines a name gives its value.
- * (spec/policy/values.mu:72)
+ * (spec/policy/values.mu:86)
  */
 export function merged(valueSets: List<Block>, context: About): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
@@ -263,9 +263,9 @@ export function merged(valueSets: List<Block>, context: About): SortedMap<string
 
 /**
  * Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
- * (spec/policy/values.mu:81)
+ * (spec/policy/values.mu:95)
  */
-export function room(values: SortedMap<string, Value>): SortedMap<string, number> {
+export function utilizationOf(values: SortedMap<string, Value>): SortedMap<string, number> {
   return mapOf<string, number>(
     pairs(values).filter(
       ([name2, v]) => compare(name2, '#utilization:') > 0 && compare(name2, '#utilization;') < 0
@@ -275,30 +275,30 @@ export function room(values: SortedMap<string, Value>): SortedMap<string, number
 
 /**
  * Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
- * types. (spec/policy/values.mu:86)
+ * types. (spec/policy/values.mu:100)
  */
-export function truth(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
+export function boolValue(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
   if (v !== null) return v.truth ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:91 */
-export function score(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
+/** spec/policy/values.mu:105 */
+export function scoreValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:96 */
-export function time(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
+/** spec/policy/values.mu:110 */
+export function durationValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:101 */
-export function word(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
+/** spec/policy/values.mu:115 */
+export function textValue(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text
   return otherwise

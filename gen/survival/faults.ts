@@ -474,14 +474,14 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:190 */
+/** spec/survival/faults.mu:192 */
 export function asCompleted(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:196)
+ * (spec/survival/faults.mu:198)
  */
 export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
@@ -489,7 +489,7 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '199:52')), '199:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '201:52')), '201:21'),
       }),
     })
   }
@@ -498,14 +498,14 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:204)
+ * (spec/survival/faults.mu:206)
  */
 export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '205:14')
+  const node = itemAt(cluster2.cib.nodes, h, '207:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '208:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '210:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -517,7 +517,7 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '215:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '217:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -533,11 +533,11 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:223)
+ * (spec/survival/faults.mu:225)
  */
 export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '224:14')
+  const node = itemAt(cluster2.cib.nodes, h, '226:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -549,12 +549,12 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '230:36'),
+              itemAt(setup.attributes, h, '232:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '227:3',
+        '229:3',
       ),
     }),
   })
@@ -566,7 +566,7 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-/** spec/survival/faults.mu:240 */
+/** spec/survival/faults.mu:242 */
 export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -574,15 +574,15 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '241:40'), name2, isSet),
-        '241:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '243:40'), name2, isSet),
+        '243:3',
       ),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:247) */
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:249) */
 export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -591,7 +591,7 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:251)
+ * (spec/survival/faults.mu:253)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -607,7 +607,7 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:263 */
+/** spec/survival/faults.mu:267 */
 export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -625,7 +625,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:278)
+ * (spec/survival/faults.mu:282)
  */
 export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
@@ -644,7 +644,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:294)
+ * (spec/survival/faults.mu:298)
  */
 export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
@@ -658,14 +658,14 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:304)
+ * (spec/survival/faults.mu:308)
  */
 export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '309:32')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '313:32')).failures.items.map(f => f.name)),
     ).items) {
       cluster2 = storeHistory(cluster2, h, withFailuresCleared(historyAt(cluster2, h), name2))
     }

@@ -38,8 +38,8 @@ import {
   topOf,
   unpromoted,
 } from '../policy/state.ts'
-import { isTired, recorded, remedyOf } from '../policy/unpack/failures.ts'
-import { instances, promotions } from '../policy/unpack/resources.ts'
+import { historyOn, onFailOf, reachedThreshold } from '../policy/unpack/failures.ts'
+import { cloneMax, promotedMax } from '../policy/unpack/resources.ts'
 
 /** Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why. */
 
@@ -265,18 +265,18 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '115:12').target === unpromoted || promotions(work, top) === 0
+    return itemAt(work.resources, r, '115:12').target === unpromoted || promotedMax(work, top) === 0
   }
   return work.options.stopAll ||
     itemAt(work.resources, r, '119:10').target === stopped ||
-    itemAt(work.resources, top, '120:10').sort === 'Clone' && instances(work, top) === 0
+    itemAt(work.resources, top, '120:10').sort === 'Clone' && cloneMax(work, top) === 0
 }
 
 /** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:124) */
 export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '124:59').parent
+      const p = itemAt(work.resources, r, '124:69').parent
       if (p !== null) return union(setOf<number>([r]), selfAndAncestors(work, p))
       return setOf<number>([r])
     },
@@ -304,7 +304,7 @@ export function obstaclesToStart(work: Work_, r: number): List<Bar> {
 
 /** spec/survival/lacks.mu:146 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '146:47').connection
+  const c = itemAt(work.hosts, h, '146:57').connection
   if (c !== null) return itemAt(work.resources, c, '147:14').bundle
   return null
 }
@@ -325,8 +325,8 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
       sum(locations.items.map(l2 => itemAt(l2.scores, h, '159:77') ?? 0), '159:72') < 0)) {
     return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '160:31').name })
   }
-  if (isTired(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '162:51').name })
+  if (reachedThreshold(work, r, h)) {
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '162:60').name })
   }
   if (size(locations) === 0 &&
     !work.options.symmetric &&
@@ -361,7 +361,7 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
 /** spec/survival/lacks.mu:188 */
 export function isStoppedOnFailure(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
-    h => recorded(work, r, h).items.some(o => o.latest && remedyOf(work, r, o.task, o.interval) === 'stop')
+    h => historyOn(work, r, h).items.some(o => o.latest && onFailOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 

@@ -5,7 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import { type Deed, DeedShape } from '../cluster/steps.ts'
-import { optionsOf, unarmed } from '../policy/unpack/options.ts'
+import { lacksFenceDevice, optionsOf } from '../policy/unpack/options.ts'
 import { type Event, isRepair } from '../survival/faults.ts'
 import { type Fencer, kills, races } from '../survival/fencer.ts'
 import { type Bar, type Cause, type Goal, type Lack, LackShape } from '../survival/lacks.ts'
@@ -307,7 +307,7 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
  */
 export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): boolean {
   return has(ringNodes(others.cib), h) &&
-    !unarmed(optionsOf(others.cib)) &&
+    !lacksFenceDevice(optionsOf(others.cib)) &&
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 

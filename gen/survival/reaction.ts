@@ -41,7 +41,7 @@ import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
 import type { Work_ } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { merged, nobody, truth } from '../policy/values.ts'
+import { boolValue, emptyContext, merged } from '../policy/values.ts'
 import { type Fencer, confirms } from '../survival/fencer.ts'
 import {
   type Defect,
@@ -525,7 +525,8 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
  * (spec/survival/reaction.mu:258)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
-  const fatal = job.task === 'stop' || truth(merged(cluster.cib.settings, nobody), 'start-failure-is-fatal', true)
+  const fatal = job.task === 'stop' ||
+    boolValue(merged(cluster.cib.settings, emptyContext), 'start-failure-is-fatal', true)
   const history = withAgentResult(
     sorted(historyAt(cluster, h)),
     job,
@@ -537,11 +538,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '269:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '270:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:273 */
+/** spec/survival/reaction.mu:274 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

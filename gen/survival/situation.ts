@@ -6,7 +6,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { type Cib, CibShape, type NodeEntry } from '../policy/cib.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { type Block, type Value, merged, nobody, word } from '../policy/values.ts'
+import { type Block, type Value, emptyContext, merged, textValue } from '../policy/values.ts'
 
 /**
  * The state of a cluster that `muster check CIB.xml` explores: its CIB, and the faults that the CIB does not record.
@@ -85,7 +85,7 @@ export function stateWithoutFaults(cib: Cib): Situation {
  * (spec/survival/situation.mu:38)
  */
 export function kindOf(node: NodeEntry): string {
-  return isSatellite(node) ? 'remote' : word(merged(take(node.permanent, 1), nobody), '#kind', 'cluster')
+  return isSatellite(node) ? 'remote' : textValue(merged(take(node.permanent, 1), emptyContext), '#kind', 'cluster')
 }
 
 /** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:42) */

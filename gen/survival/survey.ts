@@ -19,9 +19,9 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Host, type Replica, type Resource, type Work_, available, promoted, topOf } from '../policy/state.ts'
-import { timeoutOf } from '../policy/unpack/failures.ts'
-import { unarmed } from '../policy/unpack/options.ts'
-import { word } from '../policy/values.ts'
+import { failureTimeoutOf } from '../policy/unpack/failures.ts'
+import { lacksFenceDevice } from '../policy/unpack/options.ts'
+import { textValue } from '../policy/values.ts'
 import { type Goal, type Lack, LackShape, outagesOf } from '../survival/lacks.ts'
 
 /**
@@ -115,7 +115,7 @@ export function surveyOf(work: Work_, quiescent: boolean): Survey {
         h => available(itemAt(work.hosts, h, '39:65')) && !itemAt(work.hosts, h, '39:88').closed
       ),
     ),
-    lacks: quiescent && !unarmed(work.options) && size(work.hosts) !== 0
+    lacks: quiescent && !lacksFenceDevice(work.options) && size(work.hosts) !== 0
       ? outagesOf(work, missingGoals(work, services))
       : List.of<Lack>(),
   })
@@ -170,15 +170,17 @@ export function serviceOf(work: Work_, r: number): Service {
     contained: resource.container !== null,
     critical: resource.critical,
     threshold,
-    expires: timeoutOf(work, r) > 0,
+    expires: failureTimeoutOf(work, r) > 0,
     remembers: threshold > 0 ||
-      resource.operations.items.some(o => o.name === 'monitor' && word(o.values, 'on-fail', 'restart') !== 'restart'),
+      resource.operations.items.some(
+        o => o.name === 'monitor' && textValue(o.values, 'on-fail', 'restart') !== 'restart'
+      ),
     hosts: emptySet<number>(),
     leaders: emptySet<number>(),
   })
 }
 
-/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:90) */
+/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:91) */
 export function missingGoals(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -196,30 +198,30 @@ export function missingGoals(work: Work_, services: SortedMap<string, Service>):
 
 /**
  * Whether the resource has failed and is blocked, so that the cluster may not recover it.
- * (spec/survival/survey.mu:103)
+ * (spec/survival/survey.mu:104)
  */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '104:18')
+  const resource = itemAt(work.resources, service.instance, '105:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '108:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '109:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
  * Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
- * its first container represents all of them. (spec/survival/survey.mu:113)
+ * its first container represents all of them. (spec/survival/survey.mu:114)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '114:33').bundle ?? service.instance,
-    '114:18',
+    itemAt(work.resources, service.instance, '115:33').bundle ?? service.instance,
+    '115:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '116:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '117:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '117:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '118:61').container !== service.instance
 }

@@ -1,7 +1,7 @@
 /// The types of transient node attributes, and their conversion to scheduler input.
 
 use policy/cib: NodeEntry, Promotion
-use policy/values: Block, Value, merged, nobody
+use policy/values: NameValueSet, Value, merged, emptyContext
 
 /// `exact` is the text that was set. Specs do not parse text, so the runtime supplies the `parsed` value and the meaning of the name:
 /// `master-…` is a `promotion` score, and `#health…` counts towards the node's `health`.
@@ -35,12 +35,12 @@ fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {
 
 /// Transient attributes override permanent ones of the same name.
 fn withAttributes(inout node: NodeEntry, values: map<text, AttributeValue>) {
-  let block = Block(rule: Known(true), values: { name: v.parsed for name, v in values })
+  let block = NameValueSet(rule: Known(true), values: { name: v.parsed for name, v in values })
   node.transient := append(node.transient, block)
   for name, value in values {
     if value.promotion is Some(score) { node.promotions := [score] + node.promotions }
     if value.health {
-      let old = get(merged(node.permanent, nobody), name)
+      let old = get(merged(node.permanent, emptyContext), name)
       let at = first([i for i in indices(node.health) where Some(node.health[i]) == old])
       node.health := append([node.health[i] for i in indices(node.health) where Some(i) != at], value.parsed)
     }

@@ -48,7 +48,7 @@
 /// section of the status, a `Job` is a resource operation, and an `AgentResult` is its result (see `cluster/outcomes`).
 
 use totem/types: Ring
-use policy/values: Value, merged, nobody, truth
+use policy/values: Value, merged, emptyContext, boolValue
 use cluster/outcomes: Job, AgentResult, Instance, NodeHistory, emptyHistory, nodeHistoryOf, withAgentResult
 use cluster/attribute-values: AttributeValue
 use cluster/fencer: Request
@@ -176,11 +176,11 @@ machine Controller {
       and inGracePeriod == {}
       and steps == {}
   /// The cluster properties.
-  fn settings(): map<text, Value> = merged(replica.cluster.cib.settings, nobody)
+  fn settings(): map<text, Value> = merged(replica.cluster.cib.settings, emptyContext)
   /// A node's history after the result of an operation.
   fn afterResult(before: NodeHistory, job: Job, ending: AgentResult): NodeHistory =
     withAgentResult(before, job, ending, isStartFailureFatal())
-  fn isStartFailureFatal(): bool = truth(settings(), "start-failure-is-fatal", true)
+  fn isStartFailureFatal(): bool = boolValue(settings(), "start-failure-is-fatal", true)
 
   on start { emit FirstCib(cluster: config.initial) }
   on Inherited(probes) { inherited := probes }

@@ -5,7 +5,7 @@ use cluster/peers: isOnline
 use cluster/steps: runScheduler
 use cluster/ticket-loss: dependencies, dependents, mayHave
 use policy/cib: Cib, Ticket
-use policy/state: Work
+use policy/state: SchedulerState
 
 /// `activeHere`: tickets with resources that may be active on this machine. `activeElsewhere`: tickets with resources that may be active
 /// on another node, and that the end of the lease would not stop. `lastNode`: no other node is online.
@@ -29,5 +29,5 @@ fn departureOf(cib: Cib, host: int, unprobed: set<text>): Departure {
   return departure
 }
 
-fn stopsOnLoss(work: Work, t: Ticket, names: set<text>): bool =
+fn stopsOnLoss(work: SchedulerState, t: Ticket, names: set<text>): bool =
   t.loss != "freeze" and no r in work.resources: r.name in names and (not r.managed or r.blocked)

@@ -1,7 +1,7 @@
 /// Fencing topology: which nodes may use each fence device, and which sequences of device calls fence a target.
 
 use cluster/recovery: lineage
-use policy/state: Work, stopped
+use policy/state: SchedulerState, stopped
 
 /// A fence device, as the CIB and its agent describe it for one target.
 ///
@@ -21,9 +21,9 @@ type Topology = { levels: list<Level>, devices: list<Device> }
 type Call = { device: text, action: text, required: bool }
 
 /// The hosts that may use a device. It need not be started, but it must not be disabled, and location constraints must allow the host.
-fn usersOf(work: Work, name: text): set<int> {
+fn usersOf(work: SchedulerState, name: text): set<int> {
   let r = first([i for i in indices(work.resources) where work.resources[i].name == name]) ?? 0
-  if work.resources[r].target == stopped { return {} }
+  if work.resources[r].targetRole == stopped { return {} }
   let locations = [
     l
     for l in work.locations
@@ -31,14 +31,14 @@ fn usersOf(work: Work, name: text): set<int> {
   ]
   return {
     h
-    for h in indices(work.hosts)
+    for h in indices(work.nodes)
     where (work.options.symmetric or exists l in locations: l.scores[h] != None)
       and sum([l.scores[h] ?? 0 for l in locations]) >= 0
   }
 }
 
 /// The devices that a host may not use.
-fn barredOn(work: Work, host: int): set<text> =
+fn barredOn(work: SchedulerState, host: int): set<text> =
   { e.name for e in work.cib.resources where e.class == "stonith" and host not in usersOf(work, e.name) }
 
 /// The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.

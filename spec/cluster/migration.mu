@@ -11,13 +11,13 @@ use cluster/outcomes: Job, NodeHistory, isObsolete, mayRun, outcomesOf, withOutd
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probedResource, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
-use policy/actions/actions: recurring
+use policy/actions/actions: monitorKey
 use policy/cib: Cib
 use policy/unpack/nodes: isSatellite
-use policy/state: Work, current
-use policy/values: Block, truth
+use policy/state: SchedulerState, activeNodeOf
+use policy/values: NameValueSet, boolValue
 
-fn allows(blocks: list<Block>): bool = exists b in blocks: truth(b.values, "allow-migrate", false)
+fn allows(blocks: list<NameValueSet>): bool = exists b in blocks: boolValue(b.values, "allow-migrate", false)
 
 /// The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
 fn migratable(cib: Cib): set<text> {
@@ -26,7 +26,7 @@ fn migratable(cib: Cib): set<text> {
   return {
     cib.resources[e].name
     for e in indices(cib.resources)
-    where cib.resources[e].sort == Primitive and (all or exists p in lineage(cib, e): allows(cib.resources[p].meta))
+    where cib.resources[e].variant == Primitive and (all or exists p in lineage(cib, e): allows(cib.resources[p].meta))
   }
 }
 
@@ -39,14 +39,14 @@ fn concerns(step: Step, names: set<text>): bool = match step.command {
 fn isReprobe(step: Step): bool = step.action < 0
 
 /// Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
-fn hasUnfenced(steps: map<int, Step>, work: Work): bool =
+fn hasUnfenced(steps: map<int, Step>, work: SchedulerState): bool =
   work.options.fencing
-    and exists h in indices(work.hosts):
-      work.hosts[h].unclean and no _, s in steps: s.command == FenceNode(host: h, action: work.options.fenceAction)
+    and exists h in indices(work.nodes):
+      work.nodes[h].unclean and no _, s in steps: s.command == FenceNode(host: h, action: work.options.fenceAction)
 
 /// Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
 /// successors are dropped instead.
-fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int, Step> {
+fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>): map<int, Step> {
   if doubted == {} { return given }
   let activations = {
     id
@@ -57,7 +57,7 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
   if hasUnfenced(given, work) { return early }
   let fencing = { id for id, s in early where s.command is FenceNode(_, _) and not s.command is FenceNode(_, "on") }
   let probes = {
-    jobOf(work, r, "monitor", recurring(0))
+    jobOf(work, r, "monitor", monitorKey(0))
     for r in indices(work.resources)
     where work.resources[r].name in doubted and not work.resources[r].removed
   }
@@ -69,7 +69,7 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
     // daemon.
     let own = get(byName, probe.name) ?? {}
     let ahead = { i: s for i, s in early & own where probedResource(s) != None or taskOf(s) == "stop" }
-    for h in indices(work.hosts) {
+    for h in indices(work.nodes) {
       if seemsInactive(work, h, probe, ahead) and not isArriving(work, h, probe) {
         steps[id] := Step(
           command: RunOperation(host: h, job: probe),
@@ -95,19 +95,19 @@ fn stepsByName(steps: map<int, Step>): map<text, set<int>> {
 
 /// Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
 /// neither a history nor a first probe is excluded from resource discovery.
-fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool {
-  if not work.hosts[host].online or work.hosts[host].unclean { return false }
+fn seemsInactive(work: SchedulerState, host: int, probe: Job, ahead: map<int, Step>): bool {
+  if not work.nodes[host].online or work.nodes[host].unclean { return false }
   let outcomes = outcomesOf(nodeHistoryOf(work.cib.nodes[host]), probe)
   return outcomes != [] and not mayRun(outcomes) or exists _, s in ahead: hostOf(s) == Some(host)
 }
 
 /// Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
 /// before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
-fn isArriving(work: Work, host: int, probe: Job): bool =
+fn isArriving(work: SchedulerState, host: int, probe: Job): bool =
   exists r in work.resources:
     r.name == probe.name
       and (not r.unique or r.number == probe.number)
-      and r.place == Some(host)
+      and r.assignedNode == Some(host)
       and r.migration != None
 
 /// The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
@@ -125,7 +125,10 @@ fn withSafeMigrations(cib: Cib): Cib {
   for node in cib.nodes {
     barred := barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) }
   }
-  let never = Block(rule: Known(true), values: { "allow-migrate": valueOne with { text: "false", truth: Some(false) } })
+  let never = NameValueSet(
+    rule: Known(true),
+    values: { "allow-migrate": valueOne with { text: "false", truth: Some(false) } }
+  )
   return cib with {
     resources: [if r.name in barred then r with { meta: [never] + r.meta } else r for r in cib.resources]
   }
@@ -135,14 +138,17 @@ fn withSafeMigrations(cib: Cib): Cib {
 type Route = { source: text, target: text }
 
 /// The route of each `migrate_to` and `migrate_from` step.
-fn routesOf(steps: map<int, Step>, work: Work): map<int, Route> =
+fn routesOf(steps: map<int, Step>, work: SchedulerState): map<int, Route> =
   {
     id: routeOf(work, work.actions[s.action].resource ?? 0)
     for id, s in steps
     where taskOf(s) in { "migrate_to", "migrate_from" }
   }
-fn routeOf(work: Work, r: int): Route =
-  Route(source: work.hosts[current(work, r) ?? 0].name, target: work.hosts[work.resources[r].place ?? 0].name)
+fn routeOf(work: SchedulerState, r: int): Route =
+  Route(
+    source: work.nodes[activeNodeOf(work, r) ?? 0].name,
+    target: work.nodes[work.resources[r].assignedNode ?? 0].name
+  )
 
 /// Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
 fn withMigrationRoute(own: NodeHistory, job: Job, route: Route, cib: Cib): NodeHistory {

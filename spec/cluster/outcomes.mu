@@ -1,13 +1,13 @@
 /// A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
 ///
 /// The numbers are Pacemaker's. Execution status -1 is pending, and 0 is done. Exit code 0 is success, 5 not installed, 7 not running,
-/// 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `Outcome` with `latest` set is the record of the last
+/// 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `latest` set is the record of the last
 /// failure.
 
-use policy/cib: Cib, Failures, History, NodeEntry, Outcome
+use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry
 use policy/scores: infinity, plus
-use policy/state: Key
-use policy/values: Block, Value
+use policy/state: ActionKey
+use policy/values: NameValueSet, Value
 
 /// A resource operation. `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
 /// milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
@@ -21,7 +21,7 @@ type Job = {
   interval: int,
   timeout: int,
   expected: int,
-  notifies: Key?
+  notifies: ActionKey?
 }
 
 /// A resource, or one instance of a unique clone.
@@ -33,14 +33,14 @@ type AgentResult as "Ending" = { status: int, code: int, at: int, reason: text =
 
 /// One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
 /// memory.
-type NodeHistory as "Own" = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
+type NodeHistory as "Own" = { transient: list<NameValueSet>, failures: list<FailCountEntry>, histories: list<History> }
 const emptyHistory: NodeHistory = NodeHistory(transient: [], failures: [], histories: [])
 
 fn nodeHistoryOf(node: NodeEntry): NodeHistory =
   NodeHistory(
     transient: node.transient,
     failures: node.failures,
-    histories: match node.peer {
+    histories: match node.nodeState {
       Some(p) => p.histories
       None => []
     }
@@ -63,8 +63,8 @@ fn failed(job: Job, ending: AgentResult): bool {
   return ending.status != 0 or code != job.expected and not answered
 }
 
-fn outcome(job: Job, status: int, code: int, at: int, latest: bool): Outcome =
-  Outcome(
+fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEntry =
+  OpHistoryEntry(
     task: job.task,
     interval: job.interval,
     status: status,
@@ -72,7 +72,7 @@ fn outcome(job: Job, status: int, code: int, at: int, latest: bool): Outcome =
     expected: job.expected,
     call: 0,
     changed: Some(at),
-    latest: latest,
+    isLastFailure: latest,
     source: None,
     target: None,
     parameters: Same
@@ -80,8 +80,8 @@ fn outcome(job: Job, status: int, code: int, at: int, latest: bool): Outcome =
 
 /// Whether a result of `job` replaces this entry. A history keeps the last non-recurring operation, the last result of each recurring
 /// operation, and the last failure.
-fn replaces(o: Outcome, job: Job): bool =
-  not o.latest and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
+fn replaces(o: OpHistoryEntry, job: Job): bool =
+  not o.isLastFailure and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
 
 /// Sorts histories that were read from a file.
 fn sorted(own: NodeHistory): NodeHistory = own with { histories: [h for h in own.histories by h.name] }
@@ -108,7 +108,7 @@ fn historyIndexOf(histories: list<History>, job: Job, behind: int): int {
 }
 
 /// Replaces the entries in the job's history. Among the instances of a resource, the most recently written comes last.
-fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<Outcome>): NodeHistory {
+fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<OpHistoryEntry>): NodeHistory {
   var histories = own.histories
   let behind = upperBoundOf(histories, job.name)
   let at = historyIndexOf(histories, job, behind)
@@ -118,11 +118,11 @@ fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<Outcome>): NodeHistor
     class: job.class,
     provider: job.provider,
     type: job.type,
-    outcomes: outcomes
+    entries: outcomes
   )
   // A job names the agent that is configured now, but an active resource keeps its old agent until it is stopped.
-  let running = at >= 0 and job.task != "start" and mayRun(outcomes) and mayRun(histories[at].outcomes)
-  let now = if running then histories[at] with { outcomes: outcomes } else mine
+  let running = at >= 0 and job.task != "start" and mayRun(outcomes) and mayRun(histories[at].entries)
+  let now = if running then histories[at] with { entries: outcomes } else mine
   if at < 0 {
     return own with { histories: append(take(histories, behind), now) + drop(histories, behind) }
   }
@@ -131,9 +131,9 @@ fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<Outcome>): NodeHistor
   return own with { histories: histories }
 }
 
-fn outcomesOf(own: NodeHistory, job: Job): list<Outcome> {
+fn outcomesOf(own: NodeHistory, job: Job): list<OpHistoryEntry> {
   let at = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
-  return if at < 0 then [] else own.histories[at].outcomes
+  return if at < 0 then [] else own.histories[at].entries
 }
 
 /// Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
@@ -142,12 +142,12 @@ fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool {
   let outcomes = outcomesOf(own, job)
   return match first([o for o in outcomes where replaces(o, job)]) {
     Some(before) => before.status == -1 or failed(job, ending)
-    None => failed(job, ending) and no o in outcomes: o.latest
+    None => failed(job, ending) and no o in outcomes: o.isLastFailure
   }
 }
 
 /// Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
-fn withInheritedMark(own: NodeHistory, job: Job, now: Outcome): Outcome {
+fn withInheritedMark(own: NodeHistory, job: Job, now: OpHistoryEntry): OpHistoryEntry {
   let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
   if job.interval > 0
     or job.task == "stop" and now.code == 0
@@ -160,7 +160,7 @@ fn withInheritedMark(own: NodeHistory, job: Job, now: Outcome): Outcome {
 
 /// Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
 /// recorded as a start, which leaves the same role.
-fn withOutdatedMark(o: Outcome): Outcome =
+fn withOutdatedMark(o: OpHistoryEntry): OpHistoryEntry =
   o with {
     parameters: Restarting,
     task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
@@ -202,11 +202,11 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
     return withOutcomes(
       own,
       job,
-      append([o for o in others where job.task != "stop" or o.interval == 0 or o.latest], now)
+      append([o for o in others where job.task != "stop" or o.interval == 0 or o.isLastFailure], now)
     )
   }
-  let past = [o for o in others where not o.latest]
-  let failure = result with { latest: true }
+  let past = [o for o in others where not o.isLastFailure]
+  let failure = result with { isLastFailure: true }
   let seen = withOutcomes(own, job, if job.interval == 0 then past + [failure, now] else append(past, failure))
   return withFailureCounted(seen, job, ending, job.task == "stop" or job.task == "start" and fatal)
 }
@@ -214,7 +214,7 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
 /// Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
 fn withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool): NodeHistory {
   let before = sum([f.count for f in own.failures where isOf(f, job)])
-  let now = Failures(
+  let now = FailCountEntry(
     name: job.name,
     number: job.number,
     count: if isProbe(job) then 0 else if fatal then infinity else plus(before, 1),
@@ -227,7 +227,7 @@ fn withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: bo
   let others = [f for f in own.failures where not isOf(f, job)]
   return own with { failures: [f for f in append(others, now) by f.name] }
 }
-fn isOf(f: Failures, job: Job): bool =
+fn isOf(f: FailCountEntry, job: Job): bool =
   f.name == job.name and f.number == job.number and f.task == job.task and f.interval == job.interval
 
 /// Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
@@ -239,7 +239,7 @@ fn withReloadResult(own: NodeHistory, job: Job, ending: AgentResult): NodeHistor
     own,
     job,
     [
-      if current and o.interval == 0 and not o.latest then o with { parameters: Same } else o
+      if current and o.interval == 0 and not o.isLastFailure then o with { parameters: Same } else o
       for o in all
       where o.task != job.task
     ]
@@ -249,9 +249,11 @@ fn withReloadResult(own: NodeHistory, job: Job, ending: AgentResult): NodeHistor
 /// Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
 /// halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
 fn withRoute(
-  now: Outcome,
-  outcomes: list<Outcome>
-): Outcome = match first([o for o in outcomes where o.status == -1 and o.task == now.task and o.target != None]) {
+  now: OpHistoryEntry,
+  outcomes: list<OpHistoryEntry>
+): OpHistoryEntry = match first(
+  [o for o in outcomes where o.status == -1 and o.task == now.task and o.target != None]
+) {
   Some(pending) => now with { source: pending.source, target: pending.target, changed: None }
   None => now
 }
@@ -261,7 +263,7 @@ fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
   own with {
     failures: [f for f in own.failures where f.name != name],
     histories: [
-      if h.name == name then h with { outcomes: [o for o in h.outcomes where not o.latest] } else h
+      if h.name == name then h with { entries: [o for o in h.entries where not o.isLastFailure] } else h
       for h in own.histories
     ]
   }
@@ -270,7 +272,7 @@ fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
 fn withOutdatedParameters(own: NodeHistory, names: set<text>): NodeHistory =
   own with {
     histories: [
-      if h.name in names then h with { outcomes: [withOutdatedMark(o) for o in h.outcomes] } else h
+      if h.name in names then h with { entries: [withOutdatedMark(o) for o in h.entries] } else h
       for h in own.histories
     ]
   }
@@ -291,7 +293,7 @@ fn keptByCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib
   {
     Instance(name: h.name, number: h.number)
     for h in own.histories
-    where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.outcomes))
+    where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.entries))
   }
 /// Deletes the fail counts of these resources, and their histories except for the `kept` instances.
 fn withHistoriesErased(own: NodeHistory, names: set<text>, kept: set<Instance>): NodeHistory =
@@ -306,10 +308,10 @@ fn withHistoriesErased(own: NodeHistory, names: set<text>, kept: set<Instance>):
 /// Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
 fn stopAgain(h: History): History =
   h with {
-    outcomes: [
+    entries: [
       if o.task == "stop" then o with { task: "start", status: 0, code: 0 } else o
-      for o in h.outcomes
-      where not o.latest
+      for o in h.entries
+      where not o.isLastFailure
     ]
   }
 /// Whether the resource may be active with an agent or parameters that the CIB no longer has.
@@ -317,8 +319,9 @@ fn isObsolete(h: History, cib: Cib): bool {
   let configured =
     exists r in cib.resources: r.name == h.name and r.class == h.class and r.provider == h.provider and r.type == h.type
   return
-    mayRun(h.outcomes)
-      and exists o in h.outcomes: o.interval == 0 and not o.latest and (not configured or o.parameters == Restarting)
+    mayRun(h.entries)
+      and exists o in h.entries:
+        o.interval == 0 and not o.isLastFailure and (not configured or o.parameters == Restarting)
 }
 
 /// Removes the entries of a cancelled recurring operation.
@@ -330,7 +333,7 @@ fn withTransientValue(own: NodeHistory, name: text, value: Value?): NodeHistory 
   let others = [b for b in own.transient where name not in keys(b.values)]
   return own with {
     transient: match value {
-      Some(v) => append(others, Block(rule: Known(true), values: { name: v }))
+      Some(v) => append(others, NameValueSet(rule: Known(true), values: { name: v }))
       None => others
     }
   }
@@ -348,7 +351,9 @@ const valueOne: Value = Value(
 )
 
 /// Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
-fn runs(outcomes: list<Outcome>): bool = match last([o for o in outcomes where not o.latest and o.interval == 0]) {
+fn runs(
+  outcomes: list<OpHistoryEntry>
+): bool = match last([o for o in outcomes where not o.isLastFailure and o.interval == 0]) {
   None => false
   Some(o) =>
     if o.status != 0 then o.task != "monitor" and o.task != "start"
@@ -357,13 +362,15 @@ fn runs(outcomes: list<Outcome>): bool = match last([o for o in outcomes where n
 }
 
 /// Whether an online node has a pending operation.
-fn busy(node: NodeEntry): bool = match node.peer {
-  Some(p) => p.online > 0 and exists h in p.histories: exists o in h.outcomes: o.status == -1
+fn busy(node: NodeEntry): bool = match node.nodeState {
+  Some(p) => p.online > 0 and exists h in p.histories: exists o in h.entries: o.status == -1
   None => false
 }
 
 /// Whether the resource is running, or a failed or pending operation may have left it running.
-fn mayRun(outcomes: list<Outcome>): bool = match last([o for o in outcomes where not o.latest and o.interval == 0]) {
+fn mayRun(
+  outcomes: list<OpHistoryEntry>
+): bool = match last([o for o in outcomes where not o.isLastFailure and o.interval == 0]) {
   None => outcomes != []
   Some(o) =>
     o.status != 7

@@ -5,21 +5,21 @@
 /// it is clean.
 
 use cluster/outcomes: NodeHistory, mayRun, nodeHistoryOf
-use policy/cib: History, NodeEntry, Peer
+use policy/cib: History, NodeEntry, NodeStateEntry
 
 /// A member's knowledge of an absent node, as of the ring with sequence number `seq`. `active` holds the resources that may be active
 /// there; even a clean shutdown leaves unmanaged resources running.
 type Absence = { seq: int, clean: bool, active: list<History> }
 
 /// The histories of the resources that may be active.
-fn activeIn(own: NodeHistory): list<History> = [h for h in own.histories where mayRun(h.outcomes)]
+fn activeIn(own: NodeHistory): list<History> = [h for h in own.histories where mayRun(h.entries)]
 
-fn isClean(node: NodeEntry): bool = match node.peer {
+fn isClean(node: NodeEntry): bool = match node.nodeState {
   Some(p) => p.expected == Some("down")
   None => false
 }
 
-fn isOnline(node: NodeEntry): bool = match node.peer {
+fn isOnline(node: NodeEntry): bool = match node.nodeState {
   Some(p) => p.online > 0
   None => false
 }
@@ -36,7 +36,7 @@ fn fromAbsences(
 ): NodeEntry = match last(
   [a for a in absences by a.seq, a.clean, if a.clean then -size(a.active) else size(a.active)]
 ) {
-  None => node with { transient: [], failures: [], peer: None }
+  None => node with { transient: [], failures: [], nodeState: None }
   Some(a) => asOffline(node, a.clean and a.seq >= seen, a.active)
 }
 
@@ -44,15 +44,21 @@ fn asOffline(node: NodeEntry, clean: bool, active: list<History>): NodeEntry =
   node with {
     transient: [],
     failures: [],
-    peer: Some(
-      Peer(member: 0, online: 0, join: "down", expected: Some(if clean then "down" else "member"), histories: active)
+    nodeState: Some(
+      NodeStateEntry(
+        member: 0,
+        online: 0,
+        join: "down",
+        expected: Some(if clean then "down" else "member"),
+        histories: active
+      )
     )
   }
 
 /// Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
 fn asLost(node: NodeEntry): NodeEntry =
   node with {
-    peer: match node.peer {
+    nodeState: match node.nodeState {
       Some(p) => Some(p with { member: 0, online: 0, join: "down" })
       None => None
     }
@@ -68,12 +74,14 @@ fn asOnline(node: NodeEntry, own: NodeHistory): NodeEntry =
   node with {
     transient: own.transient,
     failures: own.failures,
-    peer: Some(Peer(member: 1, online: 1, join: "member", expected: Some("member"), histories: own.histories))
+    nodeState: Some(
+      NodeStateEntry(member: 1, online: 1, join: "member", expected: Some("member"), histories: own.histories)
+    )
   }
 
 /// Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
-fn withNodeHistory(node: NodeEntry, own: NodeHistory): NodeEntry = match node.peer {
+fn withNodeHistory(node: NodeEntry, own: NodeHistory): NodeEntry = match node.nodeState {
   Some(p) where p.online > 0 =>
-    node with { transient: own.transient, failures: own.failures, peer: Some(p with { histories: own.histories }) }
+    node with { transient: own.transient, failures: own.failures, nodeState: Some(p with { histories: own.histories }) }
   _ => node
 }

@@ -5,11 +5,11 @@
 use cluster/outcomes: Job, isProbe, sameResource
 use cluster/steps: jobOf
 use policy/cib: Cib
-use policy/unpack/failures: timeoutOf, unexpired
+use policy/unpack/failures: failureTimeoutOf, unexpiredFailCount
 use policy/scheduler: Transition
 use policy/scores: infinity
-use policy/state: Action, Task, Work
-use policy/values: merged, nobody, truth
+use policy/state: Action, Task, SchedulerState
+use policy/values: merged, emptyContext, boolValue
 
 /// Where the transition starts the resource after the stop.
 type Intent = Local | Elsewhere | Nowhere
@@ -23,12 +23,12 @@ type Planned = { resource: int, host: int, job: Job }
 fn plannedIn(transition: Transition, task: Task, called: text): list<Planned> {
   let work = transition.work
   return [
-    Planned(resource: a.resource ?? 0, host: a.host ?? 0, job: jobOf(work, a.resource ?? 0, called, a.key))
+    Planned(resource: a.resource ?? 0, host: a.node ?? 0, job: jobOf(work, a.resource ?? 0, called, a.key))
     for a in [work.actions[s.action] for s in transition.synapses]
     where a.task == task and isReal(a)
   ]
 }
-fn isReal(action: Action): bool = not action.pseudo and action.resource != None and action.host != None
+fn isReal(action: Action): bool = not action.pseudo and action.resource != None and action.node != None
 
 /// The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
 fn recoveryHintsOn(transition: Transition, host: int): map<Job, RecoveryHint> {
@@ -62,7 +62,7 @@ fn intentOf(starts: list<Planned>, job: Job, host: int): Intent {
 /// A resource that is stopped because it failed, and the CIB entries of the primitives that are stopped because they depend on it.
 type Cause = { resource: int, left: int, dependents: set<int> }
 
-fn causesOf(work: Work, stops: list<Planned>): list<Cause> {
+fn causesOf(work: SchedulerState, stops: list<Planned>): list<Cause> {
   let stopping = { work.resources[s.resource].entry for s in stops }
   var causes: list<Cause> = []
   for stop in stops {
@@ -75,9 +75,9 @@ fn causesOf(work: Work, stops: list<Planned>): list<Cause> {
 }
 
 /// `migration-threshold` minus the fail count on this node, which includes the current failure.
-fn recoveriesLeft(work: Work, r: int, host: int): int? {
+fn recoveriesLeft(work: SchedulerState, r: int, host: int): int? {
   let resource = work.resources[r]
-  let count = unexpired(work, r, host, timeoutOf(work, r)).count
+  let count = unexpiredFailCount(work, r, host, failureTimeoutOf(work, r)).count
   if not resource.failed or count == 0 { return None }
   let unlimited = resource.threshold == 0 or resource.threshold >= infinity and count < infinity
   return Some(if unlimited then infinity else max(0, resource.threshold - count))
@@ -101,12 +101,12 @@ fn orderedBehind(cib: Cib, entry: int): set<int> {
   let own = lineage(cib, entry)
   var behind: set<int> = {}
   for parent in [cib.resources[e] for e in own] {
-    if parent.sort == Group and truth(merged(parent.meta, nobody), "ordered", true) {
+    if parent.variant == Group and boolValue(merged(parent.meta, emptyContext), "ordered", true) {
       behind := behind + { m for m in parent.members where m > entry }
     }
   }
   for constraint in cib.constraints {
-    if constraint is Ordered(o) and o.first in own and o.strength == Mandatory {
+    if constraint is RscOrder(o) and o.first in own and o.kind == Mandatory {
       if o.firstTask in { "start", "promote" } and o.nextTask == "start" {
         behind := behind + { o.next }
       }
@@ -139,8 +139,8 @@ fn settlingStopsDue(transition: Transition, host: int, promised: set<Job>): map<
 }
 
 /// Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
-fn mayStop(work: Work, job: Job, host: int): bool {
-  let node = work.hosts[host]
+fn mayStop(work: SchedulerState, job: Job, host: int): bool {
+  let node = work.nodes[host]
   let instances = [
     r
     for r in work.resources

@@ -11,8 +11,8 @@ fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
 /// Whether an OCF resource is running with other parameters than the CIB has.
 fn isOutdated(h: History): bool =
   h.class == "ocf"
-    and (exists o in h.outcomes: o.parameters == Restarting and o.interval == 0 and not o.latest)
-    and runs(h.outcomes)
+    and (exists o in h.entries: o.parameters == Restarting and o.interval == 0 and not o.isLastFailure)
+    and runs(h.entries)
 
 fn outdatedOn(node: NodeEntry): set<Instance> =
   { instanceOf(h) for h in nodeHistoryOf(node).histories where isOutdated(h) }
@@ -28,4 +28,4 @@ fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
 }
 
 fn reloading(h: History): History =
-  h with { outcomes: [if o.parameters == Restarting then o with { parameters: Reloadable } else o for o in h.outcomes] }
+  h with { entries: [if o.parameters == Restarting then o with { parameters: Reloadable } else o for o in h.entries] }

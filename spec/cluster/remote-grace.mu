@@ -9,7 +9,7 @@ use cluster/outcomes: nodeHistoryOf
 use cluster/steps: Step, probedResource, taskOf, withSuccessors
 use policy/cib: Cib, Constraint
 use policy/scores: infinity
-use policy/state: Work, topOf, unknown
+use policy/state: SchedulerState, topOf, unknown
 
 /// The CIB with these hosts online, in their last known state.
 fn asLastReported(given: Cib, hosts: set<int>): Cib {
@@ -20,7 +20,7 @@ fn asLastReported(given: Cib, hosts: set<int>): Cib {
 
 /// The steps that do not depend on these hosts. Fencing of other nodes proceeds, unless a notification is among the postponed steps:
 /// the notification of the fencing could then be lost.
-fn independentOf(given: map<int, Step>, work: Work, hosts: set<int>): map<int, Step> {
+fn independentOf(given: map<int, Step>, work: SchedulerState, hosts: set<int>): map<int, Step> {
   let free = unrelatedTo(work, hosts)
   let needless = { id for id, s in given where isOn(s, hosts) and probedResource(s) ?? "" in free }
   let steps = given - needless
@@ -53,7 +53,7 @@ fn dependsOn(step: Step, hosts: set<int>, free: set<text>): bool =
     }
 
 /// The resources that are banned from all these hosts, and that no chain of colocations or orderings links to one that is not.
-fn unrelatedTo(work: Work, hosts: set<int>): set<text> {
+fn unrelatedTo(work: SchedulerState, hosts: set<int>): set<text> {
   let cib = work.cib
   let configured = [r for r in work.top where not work.resources[r].removed]
   var apart = { work.resources[r].entry for r in configured where forall h in hosts: isBarred(work, r, h) }
@@ -67,14 +67,14 @@ fn unrelatedTo(work: Work, hosts: set<int>): set<text> {
 }
 
 /// Whether the configuration alone keeps resource `r` off host `h`, whatever the status.
-fn isBarred(work: Work, r: int, h: int): bool {
+fn isBarred(work: SchedulerState, r: int, h: int): bool {
   let resource = work.resources[r]
   let uninvited =
     resource.parent == None
       and resource.exclusive
       and no l in work.locations: l.discovery == Exclusive and l.scores[h] != None and topOf(work, l.resource) == r
   return
-    resource.device
+    resource.isFenceDevice
       or uninvited
       or (exists l in resource.locations: l.role == unknown and l.scores[h] ?? 0 <= -infinity)
       or resource.members != [] and forall m in resource.members: isBarred(work, m, h)
@@ -88,8 +88,8 @@ fn outermost(cib: Cib, e: int): int = match cib.resources[e].parent {
 
 /// The resources that a colocation or ordering links.
 fn partiesTo(constraint: Constraint): set<int> = match constraint {
-  Together(t) => { t.dependent.resource, t.primary.resource }
-  Ordered(o) => { o.first, o.next }
-  OrderedAmong(a) => { a.order.first, a.order.next }
+  RscColocation(t) => { t.dependent.resource, t.primary.resource }
+  RscOrder(o) => { o.first, o.next }
+  RscSetOrder(a) => { a.order.first, a.order.next }
   _ => {}
 }

@@ -17,7 +17,7 @@ fn removedWhileBusy(before: Cluster, after: Cluster): set<Node> {
 fn mayBeBusy(cib: Cib, host: int): bool {
   let entry = cib.nodes[host]
   let options = optionsOf(cib)
-  let online = match entry.peer {
+  let online = match entry.nodeState {
     Some(peer) => peer.online > 0
     None => false
   }

@@ -19,7 +19,7 @@
 use totem/types: Ring, Regular, SyncDone, Transitional
 use cluster/properties: Revised, Acknowledged, Superseded, InForce
 use cluster/nodelist: AmendNodes
-use policy/values: Block, merged, nobody, truth
+use policy/values: NameValueSet, merged, emptyContext, boolValue
 use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
   Withdraw, FirstCib, Loaded, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, ringNodesOf
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
@@ -77,14 +77,18 @@ fn effective(configuration: Configuration): Cluster {
   for n, on in configuration.standby & keys(cluster.hosts) {
     let h = cluster.hosts[n]
     cluster.cib.nodes[h].permanent :=
-      [Block(rule: Known(true), values: { "standby": booleanValue(on) })] + cluster.cib.nodes[h].permanent
+      [NameValueSet(rule: Known(true), values: { "standby": booleanValue(on) })] + cluster.cib.nodes[h].permanent
   }
   return cluster
 }
 
 /// The nodes that the CIB itself puts in standby.
 fn standbyIn(cluster: Cluster): set<Node> =
-  { n for n, h in cluster.hosts where truth(merged(cluster.cib.nodes[h].permanent, nobody), "standby", false) }
+  {
+    n
+    for n, h in cluster.hosts
+    where boolValue(merged(cluster.cib.nodes[h].permanent, emptyContext), "standby", false)
+  }
 
 /// The resources whose parameters differ between two configurations.
 fn redefined(before: Configuration, after: Configuration): set<text> =

@@ -19,7 +19,7 @@ fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>): Roster =
 /// Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
 fn runsNothing(node: NodeEntry, options: Options): bool =
   not options.fencing
-    or match node.peer {
+    or match node.nodeState {
       Some(p) => p.expected == Some("down")
       None => not options.startupFencing
     }

@@ -2,12 +2,12 @@
 /// graph: an action, and the actions that must finish before it.
 
 use cluster/outcomes: Job, isProbe, mayRun, nodeHistoryOf, runs
-use policy/cib: Cib, Outcome
-use policy/unpack/failures: valuesOf
+use policy/cib: Cib, OpHistoryEntry
+use policy/unpack/failures: operationOptions
 use policy/scheduler: Transition, schedule
 use policy/scores: infinity
-use policy/state: Action, Key, Resource, Task, Work, promoted, stopped
-use policy/values: time
+use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped
+use policy/values: durationValue
 
 /// The action of a step. `host` is a node's index in the CIB.
 type StepCommand as "Deed" =
@@ -62,7 +62,7 @@ fn unrunnableActions(transition: Transition): set<int> {
 }
 
 /// Identifies an action independently of its index.
-type Identity = { name: text, number: int?, key: Key, host: int? }
+type Identity = { name: text, number: int?, key: ActionKey, host: int? }
 
 /// The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
 /// the actions.
@@ -73,15 +73,15 @@ fn canonicalSteps(transition: Transition): map<int, Step> {
   return { numbers[a]: s with { after: { numbers[b] for b in s.after where b in numbers } } for a, s in steps }
 }
 
-fn identityOf(work: Work, action: Action): Identity = match action.resource {
+fn identityOf(work: SchedulerState, action: Action): Identity = match action.resource {
   Some(r) =>
-    Identity(name: work.resources[r].name, number: work.resources[r].number, key: action.key, host: action.host)
-  None => Identity(name: "", number: None, key: action.key, host: action.host)
+    Identity(name: work.resources[r].name, number: work.resources[r].number, key: action.key, host: action.node)
+  None => Identity(name: "", number: None, key: action.key, host: action.node)
 }
 
 /// The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
 /// still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
-fn unabortable(steps: map<int, Step>, work: Work): set<int> =
+fn unabortable(steps: map<int, Step>, work: SchedulerState): set<int> =
   {
     id
     for id, s in steps
@@ -143,8 +143,8 @@ fn withSuccessors(steps: map<int, Step>, some: set<int>): set<int> {
 /// Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
 /// active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
 /// partition, so it is only stopped.
-fn withoutDoubtfulStarts(steps: map<int, Step>, work: Work): map<int, Step> {
-  if work.options.quorate or work.options.policy != Freeze { return steps }
+fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState): map<int, Step> {
+  if work.options.quorate or work.options.noQuorumPolicy != Freeze { return steps }
   return
     steps
       - withSuccessors(
@@ -156,13 +156,13 @@ fn withoutDoubtfulStarts(steps: map<int, Step>, work: Work): map<int, Step> {
             RunOperation(_, job) =>
               job.task == "start"
                 and exists n in work.cib.nodes:
-                  exists h in nodeHistoryOf(n).histories: h.name == job.name and isDoubtful(h.outcomes)
+                  exists h in nodeHistoryOf(n).histories: h.name == job.name and isDoubtful(h.entries)
             _ => false
           }
         }
       )
 }
-fn isDoubtful(outcomes: list<Outcome>): bool = mayRun(outcomes) and not runs(outcomes)
+fn isDoubtful(outcomes: list<OpHistoryEntry>): bool = mayRun(outcomes) and not runs(outcomes)
 
 /// For each host, the action of the fencing step that has begun.
 fn fencingIn(steps: map<int, Step>): map<int, text> {
@@ -197,14 +197,14 @@ fn isUnblocked(steps: map<int, Step>, s: Step): bool =
       _ => true
     }
 
-fn stepCommandOf(work: Work, action: Action): StepCommand {
+fn stepCommandOf(work: SchedulerState, action: Action): StepCommand {
   if action.pseudo { return PseudoAction }
-  return match action.host {
+  return match action.node {
     None => PseudoAction
     Some(h) => match action.resource {
       None =>
         if action.task == Fence
-          then FenceNode(host: h, action: if action.key.moment == "on" then "on" else work.options.fenceAction)
+          then FenceNode(host: h, action: if action.key.qualifier == "on" then "on" else work.options.fenceAction)
         else if action.task == Shutdown then ShutDownNode(host: h)
         else PseudoAction
       Some(r) => match action.task {
@@ -234,10 +234,10 @@ fn agentActionOf(task: Task): text = match task {
 /// The default timeout of an operation, in milliseconds.
 const defaultOperationTimeout: int = 20_000
 
-fn jobOf(work: Work, r: int, task: text, key: Key): Job {
+fn jobOf(work: SchedulerState, r: int, task: text, key: ActionKey): Job {
   let resource = work.resources[r]
   let entry = work.cib.resources[resource.entry]
-  let asked = time(valuesOf(work, r, task, key.interval), "timeout", defaultOperationTimeout)
+  let asked = durationValue(operationOptions(work, r, task, key.interval), "timeout", defaultOperationTimeout)
   return Job(
     name: resource.name,
     number: if resource.unique then resource.number else None,

@@ -6,16 +6,16 @@ use cluster/outcomes: mayRun, nodeHistoryOf
 use cluster/peers: isClean, withNodeHistory
 use cluster/recovery: lineage
 use cluster/steps: Step, inFlight, probedResource, taskOf, withSuccessors
-use policy/cib: Cib, NodeEntry, Outcome, Ticket
+use policy/cib: Cib, NodeEntry, OpHistoryEntry, Ticket
 use policy/unpack/options: optionsOf
-use policy/state: Work, promoted, started
+use policy/state: SchedulerState, promoted, started
 use policy/constraints/unowned: oppositesIn, waitingIn
 
 /// The CIB's `rsc_ticket` constraints.
 fn dependencies(cib: Cib): list<Ticket> {
   var all: list<Ticket> = []
   for constraint in cib.constraints {
-    if constraint is Needs(t) { all := append(all, t) }
+    if constraint is RscTicket(t) { all := append(all, t) }
   }
   return all
 }
@@ -25,7 +25,7 @@ fn dependents(cib: Cib, t: Ticket): set<text> =
   {
     cib.resources[e].name
     for e in indices(cib.resources)
-    where cib.resources[e].sort == Primitive and t.resource in lineage(cib, e)
+    where cib.resources[e].variant == Primitive and t.resource in lineage(cib, e)
   }
 
 fn dependentsOfAll(cib: Cib, tickets: list<Ticket>): set<text> {
@@ -52,11 +52,11 @@ fn mayRunWithoutTicket(cib: Cib): bool {
 /// has not been probed there.
 fn mayHave(node: NodeEntry, names: set<text>): bool {
   let histories = [h for h in nodeHistoryOf(node).histories where h.name in names]
-  let unknown = match node.peer {
+  let unknown = match node.nodeState {
     Some(p) where p.online > 0 => exists name in names: no h in histories: h.name == name
     _ => not isClean(node)
   }
-  return unknown or exists h in histories: mayRun(atWorst(h.outcomes))
+  return unknown or exists h in histories: mayRun(atWorst(h.entries))
 }
 
 /// Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
@@ -68,13 +68,13 @@ fn assumingActive(cib: Cib): Cib =
         n,
         nodeHistoryOf(
           n
-        ) with { histories: [h with { outcomes: atWorst(h.outcomes) } for h in nodeHistoryOf(n).histories] }
+        ) with { histories: [h with { entries: atWorst(h.entries) } for h in nodeHistoryOf(n).histories] }
       )
       for n in cib.nodes
     ]
   }
 
-fn atWorst(outcomes: list<Outcome>): list<Outcome> =
+fn atWorst(outcomes: list<OpHistoryEntry>): list<OpHistoryEntry> =
   [
     if o.status != -1 then o
     else o with { task: if o.task in { "promote", "demote" } then "promote" else "start", status: 0, code: 0 }
@@ -109,21 +109,21 @@ fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.command {
   RunOperation(host, job) =>
     job.task not in { "stop", "demote", "notify" }
       or exists h in nodeHistoryOf(cib.nodes[host]).histories:
-        h.name == job.name and exists o in h.outcomes: o.status == -1 and o.task in { "stop", "demote" }
+        h.name == job.name and exists o in h.entries: o.status == -1 and o.task in { "stop", "demote" }
   ShutDownNode(_) => true
   _ => false
 }
 
 /// Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
 /// resource that is active or unprobed.
-fn isVacated(work: Work, steps: map<int, Step>, ticket: text): bool =
+fn isVacated(work: SchedulerState, steps: map<int, Step>, ticket: text): bool =
   work.cib.quorate
-    and (no host in work.hosts: host.unclean)
+    and (no host in work.nodes: host.unclean)
     and (no _, s in steps: taskOf(s) in { "stop", "demote" })
     and forall t in dependencies(work.cib): t.ticket != ticket or isIdle(work, steps, t)
 
 /// Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
-fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
+fn isIdle(work: SchedulerState, steps: map<int, Step>, t: Ticket): bool {
   let names = dependents(work.cib, t)
   let least = if t.role == promoted then promoted else started
   return
@@ -154,5 +154,5 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
 
 /// Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
 /// that one.
-fn handsOver(work: Work, steps: map<int, Step>): bool =
+fn handsOver(work: SchedulerState, steps: map<int, Step>): bool =
   waitingIn(work) != [] and exists _, s in steps: taskOf(s) in { "stop", "demote" }

@@ -20,7 +20,7 @@ use totem/types: Ring, Regular, SyncDone
 use cluster/messages: Cluster, Announce, Announced, Departing, Reconfigured, Serving, Synchronized, ringNodesOf
 use cluster/fencer: AwaitReset, ResetOver, SelfFencing
 use policy/unpack/options: optionsOf
-use policy/values: merged, nobody, time
+use policy/values: merged, emptyContext, durationValue
 
 /// Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.
 signal ArmWatchdog
@@ -38,14 +38,14 @@ type WatchdogSettings as "Terms" = { timeout: duration, hosts: set<Node>, hindra
 const noWatchdogSettings: WatchdogSettings = WatchdogSettings(timeout: 0s, hosts: {}, hindrance: Some(NoTimeout))
 
 fn watchdogSettingsOf(cluster: Cluster): WatchdogSettings {
-  let given = merged(cluster.cib.settings, nobody)
-  let timeout = time(given, "fencing-watchdog-timeout", time(given, "stonith-watchdog-timeout", 0))
+  let given = merged(cluster.cib.settings, emptyContext)
+  let timeout = durationValue(given, "fencing-watchdog-timeout", durationValue(given, "stonith-watchdog-timeout", 0))
   let hosts = ringNodesOf(cluster)
   if timeout == 0 { return noWatchdogSettings with { hosts: hosts } }
   let options = optionsOf(cluster.cib)
   let hindrance =
     if not options.fencing then Some(NoFencing)
-    else if options.policy == Ignore then Some(QuorumIgnored)
+    else if options.noQuorumPolicy == Ignore then Some(QuorumIgnored)
     else if size(hosts) == 2 then Some(TwoNodes)
     else if options.maintenance then Some(Maintenance)
     else None

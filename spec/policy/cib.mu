@@ -1,30 +1,30 @@
 /// The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
 /// in configuration order, in which members follow their parent.
 
-use policy/values: Block, Rule, Value
+use policy/values: NameValueSet, Rule, Value
 
 /// The variant of a resource.
-type Sort = Primitive | Group | Clone | Bundle
+type ResourceVariant as "Sort" = Primitive | Group | Clone | Bundle
 
 /// A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are the element's own XML attributes.
-type Operation = { name: text, interval: int, role: int, values: map<text, Value>, blocks: list<Block> }
+type Operation = { name: text, interval: int, role: int, values: map<text, Value>, blocks: list<NameValueSet> }
 
 type ResourceEntry = {
   name: text,
-  sort: Sort,
+  variant as "sort": ResourceVariant,
   parent: int?,
   members: list<int>,
   class: text,
   provider: text,
   type: text,
-  meta: list<Block>,
+  meta: list<NameValueSet>,
   operations: list<Operation>
 }
 
 /// One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
 /// unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
 /// entry. `source` and `target` are the nodes of a migration.
-type Outcome = {
+type OpHistoryEntry as "Outcome" = {
   task: text,
   interval: int,
   status: int,
@@ -32,22 +32,29 @@ type Outcome = {
   expected: int,
   call: int,
   changed: int?,
-  latest: bool,
+  isLastFailure as "latest": bool,
   source: text?,
   target: text?,
-  parameters: Change
+  parameters: ParameterChange
 }
 
 /// How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
 /// digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
-type Change = Same | Secret | Unrecorded | Reloadable | Restarting
+type ParameterChange as "Change" = Same | Secret | Unrecorded | Reloadable | Restarting
 
 /// The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
-type History = { name: text, number: int?, class: text, provider: text, type: text, outcomes: list<Outcome> }
+type History = {
+  name: text,
+  number: int?,
+  class: text,
+  provider: text,
+  type: text,
+  entries as "outcomes": list<OpHistoryEntry>
+}
 
 /// The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
 /// only for display: the scheduler adds the counts up.
-type Failures = {
+type FailCountEntry as "Failures" = {
   name: text,
   number: int?,
   count: int,
@@ -62,28 +69,35 @@ type Promotion = { name: text, number: int?, score: int }
 
 /// A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
 /// not in it; -1: it never was).
-type Peer = { member: int, online: int, join: text, expected: text?, histories: list<History> }
+type NodeStateEntry as "Peer" = { member: int, online: int, join: text, expected: text?, histories: list<History> }
 
 /// A node with its attributes and status.
 type NodeEntry = {
   name: text,
-  permanent: list<Block>,
-  transient: list<Block>,
-  failures: list<Failures>,
+  permanent: list<NameValueSet>,
+  transient: list<NameValueSet>,
+  failures: list<FailCountEntry>,
   promotions: list<Promotion>,
   // the values of its #health attributes: red, yellow, green or a score
   health: list<Value>,
-  peer: Peer?
+  nodeState as "peer": NodeStateEntry?
 }
 
 /// One side of a colocation. `role` is 0 if none is given.
-type Party = { resource: int, role: int }
+type ColocationSide as "Party" = { resource: int, role: int }
 
 /// A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
 type Location = { name: text, resource: int, role: int, rule: Rule, score: int, attribute: text?, discovery: text }
-type Colocation = { name: text, dependent: Party, primary: Party, score: int, attribute: text, influence: bool? }
+type ColocationConstraint as "Colocation" = {
+  name: text,
+  dependent: ColocationSide,
+  primary: ColocationSide,
+  score: int,
+  attribute: text,
+  influence: bool?
+}
 /// The `kind` of an ordering constraint.
-type Strength = Mandatory | Optional | Serialize
+type OrderKind as "Strength" = Mandatory | Optional | Serialize
 /// An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
 type Order = {
   name: text,
@@ -91,23 +105,23 @@ type Order = {
   firstTask: text,
   next: int,
   nextTask: text,
-  strength: Strength,
+  kind as "strength": OrderKind,
   symmetrical: bool?,
   requireAll: bool
 }
 /// An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which
 /// matter for the forward and the inverse ordering respectively. Otherwise the ordering applies only if the two members are
 /// `neighbours`, at which the sets meet.
-type Among = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
+type SetOrder as "Among" = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
 /// A ticket constraint (`rsc_ticket`); `loss` is its loss-policy.
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
 /// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
 type Constraint =
-  | Places(Location)
-  | Together(Colocation)
-  | Ordered(Order)
-  | OrderedAmong(Among)
-  | Needs(Ticket)
+  | RscLocation as "Places"(Location)
+  | RscColocation as "Together"(ColocationConstraint)
+  | RscOrder as "Ordered"(Order)
+  | RscSetOrder as "OrderedAmong"(SetOrder)
+  | RscTicket as "Needs"(Ticket)
   | Unowned(Ticket)
 
 /// `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
@@ -116,9 +130,9 @@ type Cib = {
   quorate: bool,
   panics: bool,
   coordinator: int?,
-  settings: list<Block>,
-  resourceDefaults: list<Block>,
-  operationDefaults: list<Block>,
+  settings: list<NameValueSet>,
+  resourceDefaults: list<NameValueSet>,
+  operationDefaults: list<NameValueSet>,
   nodes: list<NodeEntry>,
   resources: list<ResourceEntry>,
   constraints: list<Constraint>,

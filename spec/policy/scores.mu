@@ -12,10 +12,10 @@ fn plus(a: int, b: int): int =
   else clamped(a + b)
 
 /// The weight with which a colocation of this score passes preferences on.
-fn factor(score: int): float32 = float32(score) / float32(infinity)
+fn weightOf(score: int): float32 = float32(score) / float32(infinity)
 
 /// Multiplies a score by a weight. If neither is zero, a product that rounds to zero becomes 1 or -1, by the sign of the weight.
-fn share(score: int, weight: float32): int {
+fn weightedScore(score: int, weight: float32): int {
   let part = rounded(weight * float32(score))
   if part != 0 or score == 0 or weight == 0.0 { return clamped(part) }
   return if weight > 0.0 then 1 else -1

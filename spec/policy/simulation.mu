@@ -4,11 +4,11 @@
 use policy/scores: infinity
 
 /// An action of the graph. `inputs` are the indices of the actions that it waits for, and `fails` injects a failure.
-type Cue = { inputs: list<int>, pseudo: bool, priority: int, fails: bool }
+type SimulatedAction as "Cue" = { inputs: list<int>, pseudo: bool, priority: int, fails: bool }
 
 /// The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
 /// transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
-fn rehearsed(actions: list<Cue>): list<int> {
+fn executionOrder(actions: list<SimulatedAction>): list<int> {
   var completed = [false for c in actions]
   var waiting = [i for i in indices(actions)]
   var order: list<int> = []
@@ -19,7 +19,8 @@ fn rehearsed(actions: list<Cue>): list<int> {
     for i in waiting {
       let action = actions[i]
       let urgent = action.priority >= infinity
-      if (urgent or action.pseudo or not aborted) and forall j in action.inputs: completed[j] and (urgent or not actions[j].fails) {
+      if (urgent or action.pseudo or not aborted)
+        and forall j in action.inputs: completed[j] and (urgent or not actions[j].fails) {
         completed[i] := true
         order := append(order, i)
         aborted := aborted or action.fails

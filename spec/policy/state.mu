@@ -4,7 +4,7 @@
 /// keyword.
 
 use policy/actions/causes: Cause
-use policy/cib: Cib, Operation, Sort, Ticket
+use policy/cib: Cib, Operation, ResourceVariant, Ticket
 use policy/values: Value
 
 /// Roles are integers, so that they can be compared: a higher role is more active.
@@ -14,21 +14,21 @@ const started: int = 2
 const unpromoted: int = 3
 const promoted: int = 4
 
-const nothing: list<int> = []
+const noIndices: list<int> = []
 
 /// The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence.
-type Policy = Ignore | Freeze | Halt | DemoteAll | FenceAll
+type NoQuorumPolicy as "Policy" = Ignore | Freeze | StopResources as "Halt" | DemoteAll | FenceAll
 
 /// The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal.
-type Placement = ByScore | ByRoom | Balanced | Minimal
+type PlacementStrategy as "Placement" = ByScore | ByUtilization as "ByRoom" | Balanced | Minimal
 
 /// The cluster options; unpack/options.mu maps each to its name in the CIB.
 type Options = {
   quorate: bool,
-  policy: Policy,
+  noQuorumPolicy as "policy": NoQuorumPolicy,
   fencing: bool,
   // a fence device or a watchdog is configured
-  devices: bool,
+  hasFenceDevice as "devices": bool,
   startupFencing: bool,
   // some resource provides or requires unfencing
   unfencing: bool,
@@ -46,28 +46,28 @@ type Options = {
   stopAll: bool,
   stopRemoved: bool,
   cancelRemoved: bool,
-  placement: Placement,
+  placement: PlacementStrategy,
   // node-pending-timeout in seconds (0: unlimited)
-  pending: int
+  pendingTimeout as "pending": int
 }
 
 /// The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
-type Reach = Member | Remote | Guest
+type NodeKind as "Reach" = ClusterMember as "Member" | Remote | Guest
 
 /// Whether a node is a full cluster node, in the corosync membership. A satellite (see unpack/nodes.mu) is a `ClusterMember` that
 /// is not in it.
-fn isOnRing(node: Host): bool = node.reach == Member and "#satellite" not in node.attributes
+fn isClusterNode(node: SchedulerNode): bool = node.kind == ClusterMember and "#satellite" not in node.attributes
 
 /// A node and its state.
-type Host = {
+type SchedulerNode as "Host" = {
   name: text,
-  reach: Reach,
+  kind as "reach": NodeKind,
   // the connection resource of a remote or guest node
   connection: int?,
   // it is a bundle node, on which only the bundle's own resource may run
-  closed: bool,
+  isBundleNode as "closed": bool,
   // the total priority of the healthy resources on it and in its guests, for priority-fencing-delay
-  importance: int,
+  priority as "importance": int,
   // the initial score of every resource on this node
   score: int,
   attributes: map<text, Value>,
@@ -82,19 +82,19 @@ type Host = {
   maintenance: bool,
   pending: bool,
   // for remote and guest nodes: its current state has been seen
-  heard: bool,
+  seen as "heard": bool,
   // for remote nodes: the status section records that it was fenced
   fenced: bool,
   // for remote and guest nodes: it must be reset, by fencing or by restarting its container
-  renewed: bool,
+  needsReset as "renewed": bool,
   // for remote and guest nodes: the status section records it as in maintenance
-  maintained: bool,
+  recordedMaintenance as "maintained": bool,
   // the resources whose only history here is a probe that found them stopped
-  absent: set<int>,
+  probedStopped as "absent": set<int>,
   // the number of resources assigned to it so far
-  load: int,
+  assignedCount as "load": int,
   // its remaining utilization capacity
-  free: map<text, int>
+  capacity as "free": map<text, int>
 }
 
 /// The values of resource-discovery.
@@ -109,13 +109,13 @@ type Resource = {
   alias: int?,
   // its index in `Cib.resources`
   entry: int,
-  sort: Sort,
+  variant as "sort": ResourceVariant,
   parent: int?,
   members: list<int>,
   class: text,
   meta: map<text, Value>,
   // its utilization
-  uses: map<text, int>,
+  utilization as "uses": map<text, int>,
   operations: list<Operation>,
   managed: bool,
   blocked: bool,
@@ -124,20 +124,20 @@ type Resource = {
   removed: bool,
   failed: bool,
   // recovery from its failure requires a stop
-  stops: bool,
+  stopIfFailed as "stops": bool,
   // a start is pending
-  starting: bool,
+  startPending as "starting": bool,
   unique: bool,
   notify: bool,
   promotable: bool,
   migratable: bool,
   critical: bool,
   // it is a fence device
-  device: bool,
+  isFenceDevice as "device": bool,
   // for a connection resource: its remote or guest node
-  connects: int?,
+  remoteNode as "connects": int?,
   // for a connection resource: reconnect_interval, in milliseconds
-  pause: int,
+  reconnectInterval as "pause": int,
   // the resource that it runs inside (its launcher); `contents` is the inverse
   container: int?,
   contents: list<int>,
@@ -147,23 +147,23 @@ type Resource = {
   // for a bundle's container: the instance that runs in it
   inside: int?,
   // for a promotable clone: the ranking of its instances for promotion has begun
-  cast: bool,
-  needs: Need,
+  promotionRanked as "cast": bool,
+  requires as "needs": Requires,
   needsUnfencing: bool,
   // the node to which a shutdown lock binds it
   lock: int?,
   ignoresFailures: bool,
   priority: int,
   // the promotion priority of an instance
-  promotion: int,
+  promotionPriority as "promotion": int,
   stickiness: int,
   // migration-threshold
   threshold: int,
   // the highest role that target-role allows; `unknown` if there is no limit
-  target: int,
+  targetRole as "target": int,
   // its current role; `nextRole` is its role after the transition
   role: int,
-  next: int,
+  nextRole as "next": int,
   // the nodes on which it is active
   active: list<int>,
   // the nodes on which its state is known
@@ -174,7 +174,7 @@ type Resource = {
   dangling: list<int>,
   // a partial migration: migrate_to has succeeded, and migrate_from has not finished
   migration: Migration?,
-  locations: list<Spot>,
+  locations: list<LocationScores>,
   exclusive: bool,
   discovery: map<int, Discovery>,
   // its score on each node; None means that the node is not among its allowed nodes
@@ -182,18 +182,18 @@ type Resource = {
   // for a clone or bundle: the number of instances assigned to, or promoted on, each node
   counts: list<int>,
   // the node that it is assigned to
-  place: int?,
+  assignedNode as "place": int?,
   // its assignment is decided, possibly to no node
   assigned: bool,
   // its assignment is in progress; this breaks colocation cycles
-  busy: bool
+  assigning as "busy": bool
 }
 /// One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
-type Replica = { container: int, address: int?, connection: int?, instance: int?, host: int? }
+type Replica = { container: int, address: int?, connection: int?, instance: int?, node as "host": int? }
 
 type Migration = { source: int, target: int }
 /// The `requires` meta-attribute: the precondition for starting or promoting a resource.
-type Need = Nothing | Quorum | Fencing
+type Requires as "Need" = Nothing | Quorum | Fencing
 
 /// The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
 /// completion.
@@ -220,109 +220,109 @@ type Task =
   | Fence
   | Shutdown
   // pseudo-actions: clone-min instances are runnable; one member of a set with require-all=false is runnable
-  | Enough
+  | CloneMinRunnable as "Enough"
   | OneOfSet
   // pseudo-action: the resources that leave a node have stopped (load_stopped)
-  | Unloaded
+  | LoadStopped as "Unloaded"
   // pseudo-action: updates the recorded maintenance state of remote and guest nodes
-  | Maintained
+  | MaintenanceUpdate as "Maintained"
 
 /// An operation key, which identifies an action of a resource or node. For a notification, `notifiedTask` is the notified task and
 /// `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
 /// `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
-type Key = { task: Task, interval: int, about: Task?, moment: text }
+type ActionKey as "Key" = { task: Task, interval: int, notifiedTask as "about": Task?, qualifier as "moment": text }
 
 /// Identifies an action that belongs to no resource, such as fencing or a shutdown.
-type Event = { host: int?, key: Key }
+type NodeActionKey as "Event" = { node as "host": int?, key: ActionKey }
 
 /// An action that may become part of the graph. It is required unless `optional` is set.
 type Action = {
   resource: int?,
-  key: Key,
+  key: ActionKey,
   task: Task,
-  host: int?,
-  needs: Need,
+  node as "host": int?,
+  requires as "needs": Requires,
   optional: bool,
   runnable: bool,
   // it is a pseudo-action, for which no agent runs
   pseudo: bool,
   migratable: bool,
   // it is in the graph even if it is optional
-  shown: bool,
+  alwaysInGraph as "shown": bool,
   // it is the stop that cleans up a dangling migration
-  aborts: bool,
+  endsDanglingMigration as "aborts": bool,
   // it is a recurring monitor that must be rescheduled
-  anew: bool,
+  reschedule as "anew": bool,
   priority: int,
   // the minimum number of runnable predecessors; 0 if they are not counted
-  least: int,
+  minRunnable as "least": int,
   // for fencing: the delay in seconds
   delay: int,
   // for a notification: the task of the pseudo-action that triggers it
-  occasion: Task?,
+  triggerTask as "occasion": Task?,
   reason: Cause?
 }
 
 /// A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
 /// and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
-type Bond =
+type OrderingFlag as "Bond" =
   // the actions are ordered if both happen
   | After
   // if `first` is required, so is `next`
-  | Implies
+  | FirstImpliesThen as "Implies"
   // like `FirstImpliesThen`, but only for the instances on the node of `first`
-  | ImpliesThere
+  | FirstImpliesSameNodeThen as "ImpliesThere"
   // if `next` is required, so is `first`
-  | Implied
+  | ThenImpliesFirst as "Implied"
   // like `ThenImpliesFirst`, but only if the resource is promoted
-  | ImpliedPromoted
+  | PromotedThenImpliesFirst as "ImpliedPromoted"
   // if `first` is unrunnable, so is `next`
-  | Blocks
+  | UnrunnableFirstBlocks as "Blocks"
   // `first` is the stop of a restart: it is required if `next` is, and blocks `next` if it is unrunnable
-  | Restarts
+  | IntermediateStop as "Restarts"
   // if `next` is unmigratable or unrunnable, `first` is unrunnable; if `next` is required, so is `first`
-  | Migrates
+  | UnmigratableThenBlocks as "Migrates"
   // if `first` is unrunnable, `next` becomes a real action and is not part of a migration
-  | Else
+  | FirstElseThen as "Else"
   // symmetrical=false: an unrunnable `first` blocks `next`, unless the resource is already in the state that `next` produces
-  | OneWay
+  | AsymmetricOrder as "OneWay"
   // a runnable `first` counts towards the `minRunnable` of `next`
-  | Counts
+  | MinRunnable as "Counts"
   // if `first` is required and runnable, `next` is in the graph even if it is optional
-  | ShowsNext
+  | ThenGraphed as "ShowsNext"
   // if `next` is required, `first` is in the graph even if it is optional
-  | ShowsFirst
+  | FirstGraphed as "ShowsFirst"
   // if `next` is required, `first` becomes optional
-  | Cancels
+  | ThenCancelsFirst as "Cancels"
   // like `UnrunnableFirstBlocks`, but dropped if `first` is unrunnable while its resource is active
-  | Unsettled
+  | NestedRemoteProbe as "Unsettled"
   // an implicit ordering that, unlike others, may order a container after an action inside it
-  | OnlyOrder
+  | GuestAllowed as "OnlyOrder"
   // kind=Serialize: the actions never overlap, even if `first` is part of a migration
   | Serial
   // for utilization: applies only if `next` runs on, or migrates to, the node of `first`
-  | Room
+  | IfOnSameNodeOrTarget as "Room"
   // the relation is dropped if the actions are on different nodes
-  | SameNode
+  | IfOnSameNode as "SameNode"
   // for anti-colocation: applies only if `first` is required and the actions are not on different nodes
-  | SameNodeRequired
+  | IfRequiredOnSameNode as "SameNodeRequired"
   // applies only if `first` is not part of a migration
-  | Unmigrated
+  | IfFirstUnmigratable as "Unmigrated"
 
 /// An ordering relation between two actions, with its flags. A relation without flags is disabled.
-type Tie = { first: int, next: int, bonds: set<Bond> }
+type ActionRelation as "Tie" = { first: int, next: int, flags as "bonds": set<OrderingFlag> }
 
 /// One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
-type End = Done(action: int) | Any(resource: int, key: Key)
+type OrderingEnd as "End" = OneAction as "Done"(action: int) | ByKey as "Any"(resource: int, key: ActionKey)
 /// An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist.
-type Ordering = { first: End, next: End, bonds: set<Bond> }
+type Ordering = { first: OrderingEnd, next: OrderingEnd, flags as "bonds": set<OrderingFlag> }
 
 /// A location constraint, evaluated to a score for each node that it matches.
-type Spot = { name: text, resource: int, role: int, scores: list<int?>, discovery: Discovery }
+type LocationScores as "Spot" = { name: text, resource: int, role: int, scores: list<int?>, discovery: Discovery }
 
 /// A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
 /// colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
-type Pull = {
+type ResolvedColocation as "Pull" = {
   name: text,
   dependent: int,
   dependentRole: int,
@@ -335,63 +335,65 @@ type Pull = {
 }
 
 /// The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
-type Shown = { sort: Sort, resource: int, scores: list<int?> }
+type ScoreSnapshot as "Shown" = { variant as "sort": ResourceVariant, resource: int, scores: list<int?> }
 /// The node and the final promotion score of a clone instance, for the same output.
-type Chosen = { resource: int, host: int?, score: int }
+type PromotionChoice as "Chosen" = { resource: int, node as "host": int?, score: int }
 
 /// One contribution to a resource's score on a node, with its explanation.
-type Reason = { resource: int, host: int, score: int, because: text }
+type ScoreReason as "Reason" = { resource: int, node as "host": int, score: int, because: text }
 
 /// A logged change of a resource's scores: on one node, or on all nodes at once.
-type Shift = OnOne(reason: Reason) | OnAll(resource: int, old: list<int?>, new: list<int?>, because: text)
+type ScoreChange as "Shift" =
+  | OnOne(reason: ScoreReason)
+  | OnAll(resource: int, old: list<int?>, new: list<int?>, because: text)
 
 /// The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
-type Work = {
+type SchedulerState as "Work" = {
   cib: Cib,
   options: Options,
-  hosts: list<Host>,
+  nodes as "hosts": list<SchedulerNode>,
   resources: list<Resource>,
   // the CIB entry of each resource ID; `resourcesOfEntry` lists the resources made from each entry
   entries: map<text, int>,
-  namesakes: list<list<int>>,
+  resourcesOfEntry as "namesakes": list<list<int>>,
   // the top-level resources, highest priority first
   top: list<int>,
-  locations: list<Spot>,
-  colocations: list<Pull>,
+  locations: list<LocationScores>,
+  colocations: list<ResolvedColocation>,
   // for each resource, the colocations in which it is the dependent ("this with")
-  wishes: list<list<int>>,
+  thisWith as "wishes": list<list<int>>,
   // for each resource, the colocations in which it is the primary ("with this")
-  followers: list<list<int>>,
+  withThis as "followers": list<list<int>>,
   tickets: list<Ticket>,
   orderings: list<Ordering>,
   actions: list<Action>,
   // the actions of each resource, oldest first
-  acts: list<list<int>>,
+  resourceActions as "acts": list<list<int>>,
   // the actions that belong to no resource
-  events: map<Event, int>,
-  ties: list<Tie>,
+  nodeActions as "events": map<NodeActionKey, int>,
+  relations as "ties": list<ActionRelation>,
   // for each action, the relations to its predecessors; `after` has those to its successors
   before: list<list<int>>,
   after: list<list<int>>,
   // the nodes to fence, in the order of their discovery
-  losses: list<int>,
+  nodesToFence as "losses": list<int>,
   // the bundle containers to stop once all history is read and their nodes are known
-  broken: list<int>,
+  containersToStop as "broken": list<int>,
   // the actions whose flags have changed, and which graph/propagation.mu must revisit with their successors
-  moved: list<int>,
-  shown: list<Shown>,
-  chosen: list<Chosen>,
-  shifts: list<Shift>
+  changedActions as "moved": list<int>,
+  scoreSnapshots as "shown": list<ScoreSnapshot>,
+  promotionChoices as "chosen": list<PromotionChoice>,
+  scoreChanges as "shifts": list<ScoreChange>
 }
 
 /// All resources with this ID: several if it is cloned.
-fn allNamed(work: Work, name: text): list<int> = match get(work.entries, name) {
-  Some(e) => work.namesakes[e]
+fn allNamed(work: SchedulerState, name: text): list<int> = match get(work.entries, name) {
+  Some(e) => work.resourcesOfEntry[e]
   None => []
 }
 
 /// The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
-fn topOf(work: Work, r: int): int {
+fn topOf(work: SchedulerState, r: int): int {
   var at = r
   while work.resources[at].parent != work.resources[at].bundle limit 10 {
     at := work.resources[at].parent ?? at
@@ -400,17 +402,18 @@ fn topOf(work: Work, r: int): int {
 }
 
 /// Whether a node can run resources.
-fn available(h: Host): bool = h.online and not h.shutdown and not h.unclean and not h.standby and not h.maintenance
+fn available(h: SchedulerNode): bool =
+  h.online and not h.shutdown and not h.unclean and not h.standby and not h.maintenance
 
 /// The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
 /// resource requires fencing, a clean online node is preferred.
-fn current(work: Work, r: int): int? {
+fn activeNodeOf(work: SchedulerState, r: int): int? {
   let resource = work.resources[r]
   return match resource.migration {
     Some(m) where m.source in resource.active => Some(m.source)
     _ =>
-      if resource.needs == Fencing then first(resource.active)
-      else match first([h for h in resource.active where work.hosts[h].online and not work.hosts[h].unclean]) {
+      if resource.requires == Fencing then first(resource.active)
+      else match first([h for h in resource.active where work.nodes[h].online and not work.nodes[h].unclean]) {
         Some(h) => Some(h)
         None => first(resource.active)
       }
@@ -418,29 +421,29 @@ fn current(work: Work, r: int): int? {
 }
 
 /// The current role of a primitive, or the highest role among the members of a group or clone.
-fn roleOf(work: Work, r: int): int =
-  if work.resources[r].sort == Bundle then unknown
+fn roleOf(work: SchedulerState, r: int): int =
+  if work.resources[r].variant == Bundle then unknown
   else if work.resources[r].members == [] then work.resources[r].role
   else max([roleOf(work, m) for m in work.resources[r].members])
 
 /// Like `roleOf`, for the role after the transition.
-fn nextOf(work: Work, r: int): int =
-  if work.resources[r].sort == Bundle then unknown
-  else if work.resources[r].members == [] then work.resources[r].next
-  else max([nextOf(work, m) for m in work.resources[r].members])
+fn nextRoleOf(work: SchedulerState, r: int): int =
+  if work.resources[r].variant == Bundle then unknown
+  else if work.resources[r].members == [] then work.resources[r].nextRole
+  else max([nextRoleOf(work, m) for m in work.resources[r].members])
 
 /// The nodes to which the primitives of a resource are assigned.
-fn placesOf(work: Work, r: int): list<int> {
+fn assignedNodesOf(work: SchedulerState, r: int): list<int> {
   let resource = work.resources[r]
   if resource.members == [] {
-    return match resource.place {
+    return match resource.assignedNode {
       Some(h) => [h]
       None => []
     }
   }
   var all: list<int> = []
   for m in resource.members {
-    for h in placesOf(work, m) {
+    for h in assignedNodesOf(work, m) {
       if not h in all { all := append(all, h) }
     }
   }
@@ -448,8 +451,8 @@ fn placesOf(work: Work, r: int): list<int> {
 }
 
 /// The assigned node of a resource, or None unless there is exactly one.
-fn placeOf(work: Work, r: int): int? {
-  if work.resources[r].members == [] { return work.resources[r].place }
-  let all = placesOf(work, r)
+fn assignedNodeOf(work: SchedulerState, r: int): int? {
+  if work.resources[r].members == [] { return work.resources[r].assignedNode }
+  let all = assignedNodesOf(work, r)
   return if size(all) == 1 then Some(all[0]) else None
 }

@@ -6,7 +6,7 @@
 type Value = { text: text, truth: bool?, score: int?, ms: int?, number: int?, thousandths: int? }
 
 /// The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
-type Kind = Text | Whole | Decimal
+type ComparisonType as "Kind" = Text | Whole | Decimal
 
 type Test = Defined | Undefined | Equal | Unequal | Less | AtMost | More | AtLeast
 
@@ -15,24 +15,38 @@ type Rule =
   | All(parts: list<Rule>)
   | Any(parts: list<Rule>)
   | Known(holds: bool)
-  | Attribute(name: text, test: Test, than: Value, as: Kind)
+  | Attribute(name: text, test: Test, than: Value, as: ComparisonType)
   | Agent(class: text?, provider: text?, type: text?)
   | Operation(name: text, interval: int?)
 
 /// The context in which a rule is evaluated: node attributes, a resource agent and an operation.
-type About = { attributes: map<text, Value>, class: text, provider: text, type: text, operation: text, interval: int }
+type RuleContext as "About" = {
+  attributes: map<text, Value>,
+  class: text,
+  provider: text,
+  type: text,
+  operation: text,
+  interval: int
+}
 
 /// A name-value set, which applies if its rule holds.
-type Block = { rule: Rule, values: map<text, Value> }
+type NameValueSet as "Block" = { rule: Rule, values: map<text, Value> }
 
 /// The empty context.
-const nobody: About = About(attributes: {}, class: "", provider: "", type: "", operation: "", interval: 0)
+const emptyContext: RuleContext = RuleContext(
+  attributes: {},
+  class: "",
+  provider: "",
+  type: "",
+  operation: "",
+  interval: 0
+)
 
-fn holds(rule: Rule, context: About): bool = match rule {
+fn holds(rule: Rule, context: RuleContext): bool = match rule {
   All(parts) => forall p in parts: holds(p, context)
   Any(parts) => exists p in parts: holds(p, context)
   Known(known) => known
-  Attribute(name, test, than, as) => passes(get(context.attributes, name), test, than, as)
+  Attribute(name, test, than, as) => passesTest(get(context.attributes, name), test, than, as)
   Agent(class, provider, type) =>
     class ?? context.class == context.class
       and provider ?? context.provider == context.provider
@@ -42,26 +56,26 @@ fn holds(rule: Rule, context: About): bool = match rule {
 
 /// Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
 fn holdsOn(rule: Rule, attributes: map<text, Value>): bool = match rule {
-  Attribute(name, test, than, as) => passes(get(attributes, name), test, than, as)
-  _ => holds(rule, nobody with { attributes: attributes })
+  Attribute(name, test, than, as) => passesTest(get(attributes, name), test, than, as)
+  _ => holds(rule, emptyContext with { attributes: attributes })
 }
 
-fn passes(value: Value?, test: Test, than: Value, as: Kind): bool = match value {
+fn passesTest(value: Value?, test: Test, than: Value, as: ComparisonType): bool = match value {
   None => test == Undefined or test == Unequal
   Some(v) => match test {
     Defined => true
     Undefined => false
-    Equal => order(v, than, as) == 0
-    Unequal => order(v, than, as) != 0
-    Less => order(v, than, as) < 0
-    AtMost => order(v, than, as) <= 0
-    More => order(v, than, as) > 0
-    AtLeast => order(v, than, as) >= 0
+    Equal => compareValues(v, than, as) == 0
+    Unequal => compareValues(v, than, as) != 0
+    Less => compareValues(v, than, as) < 0
+    AtMost => compareValues(v, than, as) <= 0
+    More => compareValues(v, than, as) > 0
+    AtLeast => compareValues(v, than, as) >= 0
   }
 }
 
 /// Compares two values; the result is negative if `a` is less.
-fn order(a: Value, b: Value, as: Kind): int {
+fn compareValues(a: Value, b: Value, as: ComparisonType): int {
   let x = if as == Whole then a.number else if as == Decimal then a.thousandths else None
   let y = if as == Whole then b.number else if as == Decimal then b.thousandths else None
   if x != None and y != None { return (x ?? 0) - (y ?? 0) }
@@ -69,7 +83,7 @@ fn order(a: Value, b: Value, as: Kind): int {
 }
 
 /// Merges the sets whose rules hold. The first set that defines a name gives its value.
-fn merged(valueSets: list<Block>, context: About): map<text, Value> {
+fn merged(valueSets: list<NameValueSet>, context: RuleContext): map<text, Value> {
   var all: map<text, Value> = {}
   for valueSet in valueSets {
     if holds(valueSet.rule, context) { all := valueSet.values + all }
@@ -78,27 +92,27 @@ fn merged(valueSets: list<Block>, context: About): map<text, Value> {
 }
 
 /// Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
-fn room(values: map<text, Value>): map<text, int> =
+fn utilizationOf(values: map<text, Value>): map<text, int> =
   { name: v.number ?? 0 for name, v in values where name > "#utilization:" and name < "#utilization;" }
 
 /// Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
 /// types.
-fn truth(values: map<text, Value>, name: text, otherwise: bool): bool = match get(values, name) {
+fn boolValue(values: map<text, Value>, name: text, otherwise: bool): bool = match get(values, name) {
   Some(v) => v.truth ?? otherwise
   None => otherwise
 }
 
-fn score(values: map<text, Value>, name: text, otherwise: int): int = match get(values, name) {
+fn scoreValue(values: map<text, Value>, name: text, otherwise: int): int = match get(values, name) {
   Some(v) => v.score ?? otherwise
   None => otherwise
 }
 
-fn time(values: map<text, Value>, name: text, otherwise: int): int = match get(values, name) {
+fn durationValue(values: map<text, Value>, name: text, otherwise: int): int = match get(values, name) {
   Some(v) => v.ms ?? otherwise
   None => otherwise
 }
 
-fn word(values: map<text, Value>, name: text, otherwise: text): text = match get(values, name) {
+fn textValue(values: map<text, Value>, name: text, otherwise: text): text = match get(values, name) {
   Some(v) => v.text
   None => otherwise
 }

@@ -2,11 +2,11 @@
 
 use cluster/outcomes: AgentResult, Job, withAgentResult, withFailuresCleared, nodeHistoryOf, runs, sorted, emptyHistory
 use cluster/peers: asLost, asFenced, asOnline
-use policy/cib: Cib, History, NodeEntry, Outcome
+use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/unpack/nodes: isSatellite
 use policy/unpack/options: optionsOf
 use policy/scores: infinity
-use policy/values: Block
+use policy/values: NameValueSet
 use survival/fencer: Fencer
 use survival/reaction: storeHistory, historyAt, withFailCount
 use survival/situation: Defect, ClusterState, withNodeFlag, isUp, kindOf, withoutAttributes, members, ringNodes,
@@ -35,7 +35,7 @@ type Event =
   | FailuresExpire
 
 /// The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
-type FixedSetup as "Site" = { fencer: Fencer, attributes: list<list<Block>> }
+type FixedSetup as "Site" = { fencer: Fencer, attributes: list<list<NameValueSet>> }
 
 /// The faults that can occur in this state, limited to the given nodes, resources and fence devices.
 fn faultsAt(cluster: ClusterState, survey: Survey, hosts: set<int>, names: set<text>, devices: set<text>): list<Event> {
@@ -142,8 +142,8 @@ fn bringAllUp(inout cluster: ClusterState, setup: FixedSetup) {
 /// `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
 fn withConfiguration(cluster: ClusterState, other: Cib): ClusterState {
   let removed = { r.name for r in cluster.cib.resources } - { r.name for r in other.resources }
-  let lostDevices = optionsOf(cluster.cib).devices and not optionsOf(other).devices
-  let watchdog = Block(rule: Known(holds: true), values: { "have-watchdog": valueOne })
+  let lostDevices = optionsOf(cluster.cib).hasFenceDevice and not optionsOf(other).hasFenceDevice
+  let watchdog = NameValueSet(rule: Known(holds: true), values: { "have-watchdog": valueOne })
   return cluster with {
     cib: cluster.cib with {
       settings: if lostDevices then [watchdog] + other.settings else other.settings,
@@ -160,7 +160,7 @@ fn withoutResources(node: NodeEntry, names: set<text>): NodeEntry =
   node with {
     failures: [f for f in node.failures where f.name not in names],
     promotions: [p for p in node.promotions where p.name not in names],
-    peer: match node.peer {
+    nodeState: match node.nodeState {
       Some(p) => Some(p with { histories: [h for h in p.histories where h.name not in names] })
       None => None
     }
@@ -171,7 +171,7 @@ fn ticketsOf(cib: Cib): set<text> {
   for c in cib.constraints {
     match c {
       Unowned(t) => all := all + { t.ticket }
-      Needs(t) => all := all + { t.ticket }
+      RscTicket(t) => all := all + { t.ticket }
       _ => ignore "the constraint names no ticket"
     }
   }
@@ -180,14 +180,16 @@ fn ticketsOf(cib: Cib): set<text> {
 
 /// Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
 /// operations that the search adds, and the order of the history is sufficient.
-fn withPendingCompleted(node: NodeEntry): NodeEntry = match node.peer {
+fn withPendingCompleted(node: NodeEntry): NodeEntry = match node.nodeState {
   Some(p) =>
     node with {
-      peer: Some(p with { histories: [h with { outcomes: [asCompleted(o) for o in h.outcomes] } for h in p.histories] })
+      nodeState: Some(
+        p with { histories: [h with { entries: [asCompleted(o) for o in h.entries] } for h in p.histories] }
+      )
     }
   None => node
 }
-fn asCompleted(o: Outcome): Outcome =
+fn asCompleted(o: OpHistoryEntry): OpHistoryEntry =
   if o.status == -1 then o with { status: 0, code: max(o.expected, 0), call: 0 } else o with { call: 0 }
 
 // ------------------------------------------------------------------ nodes
@@ -252,8 +254,10 @@ fn monitorOf(
   cluster: ClusterState,
   name: text,
   h: int
-): Job? = match first([one for one in historyAt(cluster, h).histories where one.name == name and runs(one.outcomes)]) {
-  Some(history) => match last([o for o in history.outcomes where o.interval > 0 and not o.latest and o.expected != 7]) {
+): Job? = match first([one for one in historyAt(cluster, h).histories where one.name == name and runs(one.entries)]) {
+  Some(history) => match last(
+    [o for o in history.entries where o.interval > 0 and not o.isLastFailure and o.expected != 7]
+  ) {
     Some(o) => Some(monitorOperation(history, o.interval, max(0, o.expected)))
     None => if history.type == "remote" then Some(monitorOperation(history, 30_000, 0)) else None
   }

@@ -1,11 +1,11 @@
 /// Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why.
 
 use policy/cib: Cib, Order
-use policy/unpack/failures: isTired, recorded, remedyOf
+use policy/unpack/failures: reachedThreshold, historyOn, onFailOf
 use policy/assign/node-scores: reasonsOf
-use policy/unpack/resources: instances, promotions
+use policy/unpack/resources: cloneMax, promotedMax
 use policy/scores: infinity
-use policy/state: Reason, Work, available, promoted, stopped, topOf, unpromoted
+use policy/state: ScoreReason, SchedulerState, available, promoted, stopped, topOf, unpromoted
 use policy/constraints/unowned: excludedIn, subjectsOf
 
 /// The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
@@ -46,7 +46,7 @@ type Cause =
 type Outage as "Lack" = { goal: Goal, cause: Cause, dependents as "followers": list<Goal> }
 
 /// Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
-fn outagesOf(work: Work, missing: map<Goal, int>): list<Outage> {
+fn outagesOf(work: SchedulerState, missing: map<Goal, int>): list<Outage> {
   let causes = { g: causeOf(work, g, r) for g, r in missing }
   let awaited = {
     g: [
@@ -88,12 +88,12 @@ fn rootOf(awaited: map<Goal, list<Goal>>, goal: Goal): Goal {
   return if awaited[current] == [] then current else first(toSet(path) - toSet(before(path, current))) ?? current
 }
 
-fn causeOf(work: Work, goal: Goal, r: int): Cause {
+fn causeOf(work: SchedulerState, goal: Goal, r: int): Cause {
   let resource = work.resources[r]
   if isDisabled(work, goal, r) { return Disabled }
 
   if resource.blocked and resource.active != [] and not goal.needsPromotion { return Blocked }
-  if not work.options.quorate and work.options.policy != Ignore { return Inquorate }
+  if not work.options.quorate and work.options.noQuorumPolicy != Ignore { return Inquorate }
   let ancestry = selfAndAncestors(work, r)
   let tickets = [
     t.ticket
@@ -109,19 +109,19 @@ fn causeOf(work: Work, goal: Goal, r: int): Cause {
   )
 }
 
-fn isDisabled(work: Work, goal: Goal, r: int): bool {
+fn isDisabled(work: SchedulerState, goal: Goal, r: int): bool {
   let top = topOf(work, r)
   if goal.needsPromotion {
-    return work.resources[r].target == unpromoted or promotions(work, top) == 0
+    return work.resources[r].targetRole == unpromoted or promotedMax(work, top) == 0
   }
   return
     work.options.stopAll
-      or work.resources[r].target == stopped
-      or work.resources[top].sort == Clone and instances(work, top) == 0
+      or work.resources[r].targetRole == stopped
+      or work.resources[top].variant == Clone and cloneMax(work, top) == 0
 }
 
 /// A resource and its ancestors, such as its group and its clone.
-fn selfAndAncestors(work: Work, r: int): set<int> = match work.resources[r].parent {
+fn selfAndAncestors(work: SchedulerState, r: int): set<int> = match work.resources[r].parent {
   Some(p) => { r } + selfAndAncestors(work, p)
   None => { r }
 }
@@ -129,26 +129,26 @@ fn selfAndAncestors(work: Work, r: int): set<int> = match work.resources[r].pare
 // ------------------------------------------------------------------ obstacles on each node
 
 /// The obstacle to starting the resource on each available node of a suitable kind.
-fn obstaclesToStart(work: Work, r: int): list<NodeObstacle> {
+fn obstaclesToStart(work: SchedulerState, r: int): list<NodeObstacle> {
   let resource = work.resources[r]
   let inside = resource.bundle != None and topOf(work, r) != r
   let reasons = reasonsOf(work, r) + reasonsOf(work, topOf(work, r))
-  let ringOnly = resource.device or resource.connects != None
+  let ringOnly = resource.isFenceDevice or resource.remoteNode != None
   return [
     NodeObstacle(host: h, obstacle: obstacleOn(work, r, h, reasons))
-    for h in indices(work.hosts)
-    where available(work.hosts[h])
-      and (not ringOnly or work.hosts[h].reach == Member)
-      and if inside then bundleOf(work, h) == resource.bundle else not work.hosts[h].closed
+    for h in indices(work.nodes)
+    where available(work.nodes[h])
+      and (not ringOnly or work.nodes[h].kind == ClusterMember)
+      and if inside then bundleOf(work, h) == resource.bundle else not work.nodes[h].isBundleNode
   ]
 }
 
-fn bundleOf(work: Work, h: int): int? = match work.hosts[h].connection {
+fn bundleOf(work: SchedulerState, h: int): int? = match work.nodes[h].connection {
   Some(c) => work.resources[c].bundle
   None => None
 }
 
-fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
+fn obstacleOn(work: SchedulerState, r: int, h: int, reasons: list<ScoreReason>): Obstacle {
   let ancestry = selfAndAncestors(work, r)
   let locations = [
     l
@@ -159,16 +159,16 @@ fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
   if locations != [] and (locations[0].scores[h] == Some(-infinity) or sum([l.scores[h] ?? 0 for l in locations]) < 0) {
     return Banned(constraint: locations[0].name)
   }
-  if isTired(work, r, h) { return Threshold(name: work.resources[r].name) }
+  if reachedThreshold(work, r, h) { return Threshold(name: work.resources[r].name) }
   if locations == []
     and not work.options.symmetric
-    and not work.hosts[h].closed
+    and not work.nodes[h].isBundleNode
     and work.resources[r].container == None {
     return NotOptedIn
   }
-  let against = [e.because for e in reasons where e.host == h and e.score < 0 and e.because != "target-role" by e.score]
+  let against = [e.because for e in reasons where e.node == h and e.score < 0 and e.because != "target-role" by e.score]
   let orders = ordersBefore(work, r)
-  if against == [] and orders != [] and work.resources[r].place != None {
+  if against == [] and orders != [] and work.resources[r].assignedNode != None {
     return OrderedAfter(constraint: orders[0].name)
   }
   if against == [] and isStoppedOnFailure(work, r) { return StoppedOnFailure }
@@ -185,21 +185,21 @@ fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
   }
 }
 
-fn isStoppedOnFailure(work: Work, r: int): bool =
-  exists h in indices(work.hosts):
-    exists o in recorded(work, r, h): o.latest and remedyOf(work, r, o.task, o.interval) == "stop"
+fn isStoppedOnFailure(work: SchedulerState, r: int): bool =
+  exists h in indices(work.nodes):
+    exists o in historyOn(work, r, h): o.isLastFailure and onFailOf(work, r, o.task, o.interval) == "stop"
 
 /// The obstacle to promotion on each available node that runs an instance.
-fn obstaclesToPromotion(work: Work, r: int): list<NodeObstacle> {
+fn obstaclesToPromotion(work: SchedulerState, r: int): list<NodeObstacle> {
   let all = [i for i in work.resources where i.entry == work.resources[r].entry and i.active != []]
   return [
     NodeObstacle(host: h, obstacle: promotionObstacleOn(work, r, h))
     for h in { i.active[0] for i in all }
-    where available(work.hosts[h])
+    where available(work.nodes[h])
   ]
 }
 
-fn promotionObstacleOn(work: Work, r: int, h: int): Obstacle {
+fn promotionObstacleOn(work: SchedulerState, r: int, h: int): Obstacle {
   let ancestry = selfAndAncestors(work, r)
   if no p in work.cib.nodes[h].promotions: p.name == work.resources[r].name and p.score >= 0 {
     return NoPromotionScore
@@ -225,11 +225,11 @@ fn promotionObstacleOn(work: Work, r: int, h: int): Obstacle {
 // ------------------------------------------------------------------ prerequisites of a resource
 
 /// The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
-fn prerequisitesOf(work: Work, goal: Goal, r: int): list<Goal> {
+fn prerequisitesOf(work: SchedulerState, goal: Goal, r: int): list<Goal> {
   let ancestry = { work.resources[i].entry for i in selfAndAncestors(work, r) }
   var all = [Goal(name: work.resources[i].name, needsPromotion: false) for i in implicitPrerequisites(work, r)]
   for c in work.cib.constraints {
-    if c is Together(t)
+    if c is RscColocation(t)
       and t.dependent.resource in ancestry
       and t.score >= infinity
       and (goal.needsPromotion or t.dependent.role != promoted) {
@@ -245,25 +245,25 @@ fn prerequisitesOf(work: Work, goal: Goal, r: int): list<Goal> {
 }
 
 /// The mandatory ordering constraints for which the resource's start or promotion waits.
-fn ordersBefore(work: Work, r: int): list<Order> {
+fn ordersBefore(work: SchedulerState, r: int): list<Order> {
   let ancestry = { work.resources[i].entry for i in selfAndAncestors(work, r) }
   var all: list<Order> = []
   for c in work.cib.constraints {
     match c {
-      Ordered(o) where o.next in ancestry => all := append(all, o)
-      OrderedAmong(a) where a.order.next in ancestry => all := append(all, a.order)
+      RscOrder(o) where o.next in ancestry => all := append(all, o)
+      RscSetOrder(a) where a.order.next in ancestry => all := append(all, a.order)
       _ => ignore "the constraint does not order this resource"
     }
   }
-  return [o for o in all where o.strength == Mandatory and { o.firstTask, o.nextTask } subset { "start", "promote" }]
+  return [o for o in all where o.kind == Mandatory and { o.firstTask, o.nextTask } subset { "start", "promote" }]
 }
 
 /// The members that precede the resource in its group, and the containers in which it runs.
-fn implicitPrerequisites(work: Work, r: int): list<int> {
+fn implicitPrerequisites(work: SchedulerState, r: int): list<int> {
   let resource = work.resources[r]
   let parent = work.resources[resource.parent ?? r]
   return
-    (if parent.sort == Group then before(parent.members, r) else [])
+    (if parent.variant == Group then before(parent.members, r) else [])
       + [p.container for p in work.resources[resource.bundle ?? r].replicas]
       + [resource.container ?? r]
 }

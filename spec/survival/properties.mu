@@ -1,7 +1,7 @@
 /// The properties that a cluster should satisfy under any fault. Each kind of `Violation` is one way to break them.
 
 use cluster/steps: StepCommand
-use policy/unpack/options: optionsOf, unarmed
+use policy/unpack/options: optionsOf, lacksFenceDevice
 use survival/faults: Event, isRepair
 use survival/fencer: Fencer, kills, races
 use survival/lacks: NodeObstacle, Goal, Outage
@@ -155,13 +155,13 @@ fn isBystander(survey: Survey, event: Event, c: ResourceOnNode, stays: bool): bo
 /// before they react.
 fn mayKeepRunning(fencer: Fencer, others: ClusterState, h: int): bool =
   h in ringNodes(others.cib)
-    and not unarmed(optionsOf(others.cib))
+    and not lacksFenceDevice(optionsOf(others.cib))
     and (not isKilled(fencer, others, h) or size(members(others.cib)) == 1)
 
 /// Whether the partition `side` is allowed to fence the node, and its devices really stop it.
 fn isKilled(fencer: Fencer, side: ClusterState, h: int): bool {
   let options = optionsOf(side.cib)
-  return options.fencing and (options.quorate or options.policy == Ignore) and kills(fencer, side, h)
+  return options.fencing and (options.quorate or options.noQuorumPolicy == Ignore) and kills(fencer, side, h)
 }
 
 /// The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.

@@ -8,8 +8,8 @@ use cluster/steps: StepCommand, Step, stepsIn
 use policy/cib: Cib, Promotion
 use policy/scheduler: Transition, schedule
 use policy/unpack/nodes: isSatellite
-use policy/state: Work
-use policy/values: merged, nobody, truth
+use policy/state: SchedulerState
+use policy/values: merged, emptyContext, boolValue
 use survival/fencer: Fencer, confirms
 use survival/situation: Defect, ClusterState, withNodeFlag, kindOf, updateQuorumAndDc
 use survival/survey: Survey, surveyOf
@@ -55,10 +55,10 @@ fn executableSteps(transition: Transition): map<int, Step> {
 
 /// The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
 /// changed to record that.
-fn withGuestFencing(work: Work, id: int, step: Step): Step {
+fn withGuestFencing(work: SchedulerState, id: int, step: Step): Step {
   let action = work.actions[id]
   return
-    if action.task == Fence and action.pseudo then step with { command: ShutDownNode(host: action.host ?? 0) } else step
+    if action.task == Fence and action.pseudo then step with { command: ShutDownNode(host: action.node ?? 0) } else step
 }
 
 /// Whether an action changes the state of the cluster.
@@ -171,7 +171,7 @@ fn storeHistory(inout cluster: ClusterState, h: int, history: NodeHistory) {
 fn withInstanceNumber(history: NodeHistory, job: Job): Job {
   if job.number != None { return job }
   let mine = [h for h in history.histories where h.name == job.name]
-  return match first([h for h in mine where runs(h.outcomes)] + mine) {
+  return match first([h for h in mine where runs(h.entries)] + mine) {
     Some(h) => job with { number: h.number }
     None => job
   }
@@ -203,7 +203,7 @@ fn applySuccess(given: ClusterState, h: int, job: Job, survey: Survey): ClusterS
   let history = historyAt(given, h)
   let found =
     isProbe(job)
-      and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.outcomes)
+      and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.entries)
   let ending = AgentResult(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
   let cluster = storeHistory(given, h, withAgentResult(sorted(history), job, ending, true))
   if job.task == "stop" { return withdrawPromotionScore(cluster, h, job) }
@@ -256,7 +256,8 @@ fn setPromotionScore(inout cluster: ClusterState, h: int, job: Job) {
 /// Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
 /// attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
 fn applyFailure(cluster: ClusterState, h: int, job: Job, survey: Survey): ClusterState {
-  let fatal = job.task == "stop" or truth(merged(cluster.cib.settings, nobody), "start-failure-is-fatal", true)
+  let fatal =
+    job.task == "stop" or boolValue(merged(cluster.cib.settings, emptyContext), "start-failure-is-fatal", true)
   let history = withAgentResult(
     sorted(historyAt(cluster, h)),
     job,

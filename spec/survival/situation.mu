@@ -2,7 +2,7 @@
 
 use policy/cib: Cib, NodeEntry
 use policy/unpack/nodes: isSatellite
-use policy/values: Block, Value, merged, nobody, word
+use policy/values: NameValueSet, Value, merged, emptyContext, textValue
 
 /// An operation of a resource that fails on a node every time.
 type Defect = { name: text, host: int, task: text }
@@ -36,7 +36,7 @@ fn stateWithoutFaults(cib: Cib): ClusterState =
 
 /// The node's `#kind` attribute: "cluster", "remote" or "container". A satellite counts as "remote".
 fn kindOf(node: NodeEntry): text =
-  if isSatellite(node) then "remote" else word(merged(take(node.permanent, 1), nobody), "#kind", "cluster")
+  if isSatellite(node) then "remote" else textValue(merged(take(node.permanent, 1), emptyContext), "#kind", "cluster")
 
 /// The corosync nodes. Any other node is online only while its connection is.
 fn ringNodes(cib: Cib): set<int> = { h for h in indices(cib.nodes) where kindOf(cib.nodes[h]) == "cluster" }
@@ -44,7 +44,7 @@ fn ringNodes(cib: Cib): set<int> = { h for h in indices(cib.nodes) where kindOf(
 /// The corosync nodes that are online.
 fn members(cib: Cib): set<int> = { h for h in ringNodes(cib) where isUp(cib.nodes[h]) }
 
-fn isUp(node: NodeEntry): bool = match node.peer {
+fn isUp(node: NodeEntry): bool = match node.nodeState {
   Some(p) => p.online > 0 and p.member > 0
   None => false
 }
@@ -83,7 +83,7 @@ const valueOne: Value = Value(
   thousandths: Some(1_000)
 )
 
-fn withoutAttributes(blocks: list<Block>, names: set<text>): list<Block> =
+fn withoutAttributes(blocks: list<NameValueSet>, names: set<text>): list<NameValueSet> =
   [b with { values: b.values - names } for b in blocks]
 
 /// Sets or deletes a permanent node attribute. It is set in the first block, which has the built-in attributes and always applies.

@@ -1,10 +1,10 @@
 /// The summary of a scheduler run that the search stores: where each resource is active, and which resources are not running.
 
-use policy/unpack/failures: timeoutOf
-use policy/unpack/options: unarmed
+use policy/unpack/failures: failureTimeoutOf
+use policy/unpack/options: lacksFenceDevice
 use policy/scores: infinity
-use policy/state: Resource, Work, available, promoted, topOf
-use policy/values: word
+use policy/state: Resource, SchedulerState, available, promoted, topOf
+use policy/values: textValue
 use survival/lacks: Goal, Outage, outagesOf
 
 /// A primitive with all its instances.
@@ -32,24 +32,24 @@ type Service = {
 /// plans no change) and is able to start resources at all.
 type Survey = { services: map<text, Service>, available: set<int>, outages as "lacks": list<Outage> }
 
-fn surveyOf(work: Work, quiescent: bool): Survey {
+fn surveyOf(work: SchedulerState, quiescent: bool): Survey {
   let services = servicesOf(work)
   return Survey(
     services: services,
-    available: { h for h in indices(work.hosts) where available(work.hosts[h]) and not work.hosts[h].closed },
-    outages: if quiescent and not unarmed(work.options) and work.hosts != []
+    available: { h for h in indices(work.nodes) where available(work.nodes[h]) and not work.nodes[h].isBundleNode },
+    outages: if quiescent and not lacksFenceDevice(work.options) and work.nodes != []
       then outagesOf(work, missingGoals(work, services))
     else []
   )
 }
 
-fn servicesOf(work: Work): map<text, Service> {
+fn servicesOf(work: SchedulerState): map<text, Service> {
   var all: map<text, Service> = {}
   for r in indices(work.resources) {
     let resource = work.resources[r]
-    if resource.sort == Primitive and not resource.removed {
+    if resource.variant == Primitive and not resource.removed {
       let known = get(all, resource.name) ?? serviceOf(work, r)
-      let hosts = { h for h in resource.active where work.hosts[h].online } - migrationDuplicates(resource)
+      let hosts = { h for h in resource.active where work.nodes[h].online } - migrationDuplicates(resource)
       all[resource.name] := known with {
         hosts: known.hosts + hosts,
         promotedHosts: if resource.role == promoted then known.promotedHosts + hosts else known.promotedHosts
@@ -65,29 +65,30 @@ fn migrationDuplicates(resource: Resource): set<int> = match resource.migration 
   None => toSet(resource.dangling)
 }
 
-fn serviceOf(work: Work, r: int): Service {
+fn serviceOf(work: SchedulerState, r: int): Service {
   let resource = work.resources[r]
   let top = work.resources[topOf(work, r)]
   let threshold = if resource.threshold < infinity then resource.threshold else 0
   return Service(
     instance: r,
     top: work.resources[resource.bundle ?? topOf(work, r)].name,
-    cloned: top.sort == Clone,
+    cloned: top.variant == Clone,
     promotable: top.promotable,
-    auxiliary: resource.device or resource.connects != None,
+    auxiliary: resource.isFenceDevice or resource.remoteNode != None,
     contained: resource.container != None,
     critical: resource.critical,
     threshold: threshold,
-    expires: timeoutOf(work, r) > 0,
+    expires: failureTimeoutOf(work, r) > 0,
     failuresMatter: threshold > 0
-      or exists o in resource.operations: o.name == "monitor" and word(o.values, "on-fail", "restart") != "restart",
+      or exists o in resource.operations:
+        o.name == "monitor" and textValue(o.values, "on-fail", "restart") != "restart",
     hosts: {},
     promotedHosts: {}
   )
 }
 
 /// The goals that are not met, each with the first instance of its primitive.
-fn missingGoals(work: Work, services: map<text, Service>): map<Goal, int> =
+fn missingGoals(work: SchedulerState, services: map<text, Service>): map<Goal, int> =
   {
     Goal(name: name, needsPromotion: false): s.instance
     for name, s in services
@@ -100,7 +101,7 @@ fn missingGoals(work: Work, services: map<text, Service>): map<Goal, int> =
     }
 
 /// Whether the resource has failed and is blocked, so that the cluster may not recover it.
-fn isStuck(work: Work, service: Service): bool {
+fn isStuck(work: SchedulerState, service: Service): bool {
   let resource = work.resources[service.instance]
   return
     resource.blocked
@@ -110,7 +111,7 @@ fn isStuck(work: Work, service: Service): bool {
 
 /// Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
 /// its first container represents all of them.
-fn isSpare(work: Work, service: Service): bool {
+fn isSpare(work: SchedulerState, service: Service): bool {
   let replicas = work.resources[work.resources[service.instance].bundle ?? service.instance].replicas
   if replicas == [] { return false }
   let running = exists p in replicas: work.resources[p.container].active != []

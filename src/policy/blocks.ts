@@ -1,4 +1,4 @@
-import { type Block, passes, type Rule, type Test } from '../../gen/policy/values.ts'
+import { type Block, passesTest, type Rule, type Test } from '../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../core/value.ts'
 import { readBoolean, readMs, readScore } from '../formats/cib/data-types.ts'
 import { readDate } from '../formats/cib/dates.ts'
@@ -106,7 +106,7 @@ function expressionOf(document: Document, a: Element['attributes'], subject: Rul
 function versionRule({ configuration, status }: Document, name: string, test: Test, than: string): Rule {
   const versions = new Set([...valuesBelow(within(configuration, 'nodes'), name), ...valuesBelow(status, name)])
   const parts = [...versions]
-    .filter(one => passes(readingOf(String(Math.sign(byVersion(one, than)))), test, readingOf('0'), 'Whole'))
+    .filter(one => passesTest(readingOf(String(Math.sign(byVersion(one, than)))), test, readingOf('0'), 'Whole'))
     .map(one => attributeRule(name, 'Equal', one))
   if (test === 'Unequal') parts.push(attributeRule(name, 'Undefined', ''))
   return rec({ kind: 'Any', parts: new List(parts) }) as Rule

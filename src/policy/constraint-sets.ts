@@ -1,9 +1,9 @@
 import {
+  colocatedPairs,
   type Members,
   MembersShape,
   orderedBetween,
   orderedWithin,
-  together,
 } from '../../gen/policy/constraints/sets.ts'
 import { List } from '../core/value.ts'
 import { readBoolean, readScore } from '../formats/cib/data-types.ts'
@@ -18,7 +18,7 @@ const members = makes<Members>(MembersShape)
 export function colocationSets({ attributes }: Element, sets: readonly Element[]): readonly Attributes[] {
   const score = (set: Element) => set.attributes.score ?? attributes.score ?? '0'
   const all = sets.map(set => membersOf(set, flagOf(set, 'sequential') ?? true, (readScore(score(set)) ?? 0) < 0))
-  return together(new List(all)).items.map(({ one, oneSet, other, otherSet }) => {
+  return colocatedPairs(new List(all)).items.map(({ one, oneSet, other, otherSet }) => {
     const [dependent, primary] = [sets[oneSet] as Element, sets[otherSet] as Element]
     return withoutUndefined({
       ...attributes,

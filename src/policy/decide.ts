@@ -9,7 +9,7 @@
  * is its assigned node.
  */
 
-import { isLocal, tiesBefore } from '../../gen/policy/graph/synapses.ts'
+import { isLocal, relationsBefore as tiesBefore } from '../../gen/policy/graph/synapses.ts'
 import { schedule, type Transition } from '../../gen/policy/scheduler.ts'
 import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
 import { type GraphAction, printDot } from '../formats/cib/print-graph.ts'

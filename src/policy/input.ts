@@ -1,5 +1,5 @@
 import type { Cib } from '../../gen/policy/cib.ts'
-import { nobody } from '../../gen/policy/values.ts'
+import { emptyContext as nobody } from '../../gen/policy/values.ts'
 import { List, mapOf } from '../core/value.ts'
 import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'

@@ -1,6 +1,6 @@
 import { changeOf, type Match } from '../../gen/policy/actions/changes.ts'
 import type { Change } from '../../gen/policy/cib.ts'
-import { type About, holds, nobody, type Value } from '../../gen/policy/values.ts'
+import { type About, holds, emptyContext as nobody, type Value } from '../../gen/policy/values.ts'
 import { rec, type SortedMap } from '../core/value.ts'
 import { readMs, readNumber } from '../formats/cib/data-types.ts'
 import { digestOf } from '../formats/cib/digest.ts'

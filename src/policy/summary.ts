@@ -1,4 +1,4 @@
-import { leaves } from '../../gen/policy/actions/notifications.ts'
+import { primitivesOf } from '../../gen/policy/actions/notifications.ts'
 import type { Task, Work_ } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { actionsFor, resourceAt, roleName } from './lookup.ts'
@@ -17,7 +17,7 @@ interface Change {
 export function changesOf({ work, input }: Decision): readonly Change[] {
   const name = (host: number | null | undefined) => (typeof host === 'number' ? input.nodes[host]?.name : undefined)
   return work.top.items
-    .flatMap(top => leaves(work, top).items)
+    .flatMap(top => primitivesOf(work, top).items)
     .flatMap(id => {
       const resource = resourceAt(work, id)
       const actions = actionsFor(work, id)

@@ -1,6 +1,6 @@
 import type { Level } from '../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../gen/policy/cib.ts'
-import { merged, nobody } from '../../gen/policy/values.ts'
+import { merged, emptyContext as nobody } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'

@@ -190,18 +190,18 @@ export function ticketed(given2: Cluster, loss: string): Cluster {
   })
 }
 
-/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:85) */
+/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:87) */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
-      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '87:66'), { name: 'stuck' })),
+      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '89:66'), { name: 'stuck' })),
     }),
   })
 }
 
-/** spec/cluster/models/cibs.mu:90 */
+/** spec/cluster/models/cibs.mu:92 */
 export function withDisabled(given2: Cluster, device: string): Cluster {
-  const entry = alter(itemAt(given2.cib.resources, 0, '91:15'), {
+  const entry = alter(itemAt(given2.cib.resources, 0, '93:15'), {
     name: device,
     class: 'stonith',
     meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
@@ -209,7 +209,7 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
 }
 
-/** spec/cluster/models/cibs.mu:99 */
+/** spec/cluster/models/cibs.mu:101 */
 export function inMaintenance(given2: Cluster, host: number): Cluster {
   let changed: Cluster = given2
   changed = alter(changed, {
@@ -217,20 +217,20 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
       nodes: replaceAt(
         changed.cib.nodes,
         host,
-        alter(itemAt(changed.cib.nodes, host, '101:3'), {
+        alter(itemAt(changed.cib.nodes, host, '103:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, host, '102:63').permanent,
+            itemAt(given2.cib.nodes, host, '104:63').permanent,
           ),
         }),
-        '101:3',
+        '103:3',
       ),
     }),
   })
   return changed
 }
 
-/** spec/cluster/models/cibs.mu:106 */
+/** spec/cluster/models/cibs.mu:108 */
 export function frozen(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -242,20 +242,20 @@ export function frozen(given2: Cluster): Cluster {
   })
 }
 
-/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:112) */
+/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:114) */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {
     resources: replaceAt(
       cib.resources,
       0,
-      alter(itemAt(cib.resources, 0, '114:3'), {
+      alter(itemAt(cib.resources, 0, '116:3'), {
         meta: concat(
-          itemAt(cib.resources, 0, '114:28').meta,
+          itemAt(cib.resources, 0, '116:28').meta,
           set(mapOf<string, Value>([['target-role', value('unpromoted', null, null)]])),
         ),
       }),
-      '114:3',
+      '116:3',
     ),
   })
   return alter(given2, { cib })

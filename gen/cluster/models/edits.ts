@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '9a5f8c63da2fe295c23fdd8ae46a0f0598fb3e7b568d8ed85ae3258efe71d3e3',
+  hash: '5566c9fb9eb1be840f9abb1a91906f924c8f61fb2d75e1949c19e16f914367d9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -47,7 +47,7 @@ import {
 import { type Role, RoleShape, activated, deactivated, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
 import { type Work_, topOf } from '../../policy/state.ts'
-import { promotions } from '../../policy/unpack/resources.ts'
+import { promotedMax } from '../../policy/unpack/resources.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /**
@@ -76,7 +76,7 @@ export function limitsIn(work: Work_): SortedMap<Role, number> {
       }
       if (top.promotable) {
         const key2 = Role$({ resource: resource.name, promoted: true })
-        limits = put(limits, key2, promotions(work, topOf(work, r)))
+        limits = put(limits, key2, promotedMax(work, topOf(work, r)))
       }
     }
   }
@@ -133,15 +133,15 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:40 */
+/** spec/cluster/models/evidence.mu:42 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(1, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(2, valueAt(state.limits, node, '42:15'))
+  state.latest = x.wrote(2, valueAt(state.limits, node, '44:15'))
   state.fences = x.wrote(3, transition.work.options.startupFencing)
 }
 
-/** spec/cluster/models/evidence.mu:45 */
+/** spec/cluster/models/evidence.mu:47 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
@@ -156,11 +156,11 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
     if (!x.asked(9, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(9)
-    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '57:46')))
+    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '59:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:60 */
+/** spec/cluster/models/evidence.mu:62 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -171,7 +171,7 @@ function onFencingOver(
   }
 }
 
-/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:64) */
+/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:66) */
 function onAnnounced(x: RecordedActivityWork, { word: msg }: Announced, node: NodeId): void {
   if (!x.asked(12, msg.kind === 'Fenced')) return x.refuse(12) // the input does not report a fenced node
   if (msg.kind === 'Fenced') {
@@ -181,7 +181,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg }: Announced, node: No
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:68 */
+/** spec/cluster/models/evidence.mu:70 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
@@ -192,7 +192,7 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:73)
+ * (spec/cluster/models/evidence.mu:75)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -201,7 +201,7 @@ function onCrash(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:38 */
+/** spec/cluster/models/evidence.mu:40 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
@@ -214,22 +214,22 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 38, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 41, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 2 */ { kind: 'assign', file, line: 42, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 43, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 4 */ { kind: 'when', file, line: 46, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
-  /* 5 */ { kind: 'if', file, line: 50, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
-  /* 6 */ { kind: 'assign', file, line: 51, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 52, column: 15, text: 'ending.code in { 0, 8 }' },
-  /* 8 */ { kind: 'assign', file, line: 53, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 9 */ { kind: 'when', file, line: 55, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 10 */ { kind: 'assert', file, line: 57, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 11 */ { kind: 'if', file, line: 61, column: 8, text: 'done and action != "on"' },
-  /* 12 */ { kind: 'when', file, line: 65, column: 10, text: 'msg is Fenced(target, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 13 */ { kind: 'when', file, line: 65, column: 45, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 14 */ { kind: 'when', file, line: 69, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 15 */ { kind: 'if', file, line: 74, column: 8, text: 'not fences' },
+  /* 0 */ { kind: 'assign', file, line: 40, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 43, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 45, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 4 */ { kind: 'when', file, line: 48, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
+  /* 5 */ { kind: 'if', file, line: 52, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 54, column: 15, text: 'ending.code in { 0, 8 }' },
+  /* 8 */ { kind: 'assign', file, line: 55, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 9 */ { kind: 'when', file, line: 57, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 10 */ { kind: 'assert', file, line: 59, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 11 */ { kind: 'if', file, line: 63, column: 8, text: 'done and action != "on"' },
+  /* 12 */ { kind: 'when', file, line: 67, column: 10, text: 'msg is Fenced(target, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 13 */ { kind: 'when', file, line: 67, column: 45, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 14 */ { kind: 'when', file, line: 71, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 15 */ { kind: 'if', file, line: 76, column: 8, text: 'not fences' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -254,13 +254,13 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:30)
+ * (spec/cluster/models/evidence.mu:32)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'c88d35359b799a5cfcc9f5bfe0567d160b22e86a23ecf7f08206d7fc17fe640e',
+  hash: 'eeedb48550c793bfc8c8cca37ad0f4e7cddaaa52f0a702382fc36274141340f2',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -333,13 +333,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:86 */
+/** spec/cluster/models/evidence.mu:88 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:89 */
+/** spec/cluster/models/evidence.mu:91 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -347,7 +347,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:92 */
+/** spec/cluster/models/evidence.mu:94 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -360,27 +360,27 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:96 */
+/** spec/cluster/models/evidence.mu:98 */
 function onFirstCib(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:97 */
+/** spec/cluster/models/evidence.mu:99 */
 function onRemoteStarted(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:102 */
+/** spec/cluster/models/evidence.mu:104 */
 function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     8,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '103:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '105:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:105 */
+/** spec/cluster/models/evidence.mu:107 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -390,13 +390,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:108 */
+/** spec/cluster/models/evidence.mu:110 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:98 */
+/** spec/cluster/models/evidence.mu:100 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -410,17 +410,17 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 99, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 100, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 87, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 90, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 90, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 93, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 93, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 94, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assert', file, line: 103, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 9 */ { kind: 'assert', file, line: 106, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 10 */ { kind: 'assert', file, line: 108, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 101, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 102, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 89, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 92, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 92, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 95, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 95, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 96, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assert', file, line: 105, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 9 */ { kind: 'assert', file, line: 108, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 10 */ { kind: 'assert', file, line: 110, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -436,13 +436,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:79)
+ * (spec/cluster/models/evidence.mu:81)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: '08c2ca934e4a940b8f5666d88e145c8731abb234223855b5e2a5cdde2c3212f1',
+  hash: '2d5e96429df80ef47f58c83d009b36557d7cd05a16546497705f059e6b207cd7',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd2f64c3de2eb1fe45a75640a605f7ae85c19366ac9e8a6ddfde08eaf8b47d42b',
+  hash: 'd3fb9c0c912291398148e72efce21f4d2bc1d282f52de8218633986d1a370051',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '34a6785ef0f2a4a469d2428cf0143caa785ac602df77ed997273301eee33f755',
+  hash: 'f89271c5c411640dec8af544658861962d33d008b97993968cdb54d0b7815c45',
   config: settings.fields,
   phases: [],
   state: rules.state,

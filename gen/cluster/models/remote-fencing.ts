@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '5a93a4de2f13c72b0a86c40d4739a058272f97502b2c9aa16e693a2699c9f689',
+  hash: '3a365cb04f472951c9fd56526e8b19e9e88358dd0233393d508e871a7963f7fb',
   config: settings.fields,
   phases: [],
   state: rules.state,

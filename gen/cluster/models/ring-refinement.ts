@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '7116ae03ba559dd93dc572b863b348c1066bd8f44d54bc398c87398829a669a3',
+  hash: '8f479de64428a779b6596c58206db1c3d4ff055a5d0ecf5b9b754f360fa2c822',
   config: settings.fields,
   phases: [],
   state: rules.state,

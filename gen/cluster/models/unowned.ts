@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c779261d1fc8e8f933c9d9b40d612acb93cb6b4db7606617f014f2325892497b',
+  hash: '11420ccc6e203d2d32f7d200b12f80d28ad6993da6aedcf1b8b74af4f49bc6e5',
   config: settings.fields,
   phases: [],
   state: rules.state,

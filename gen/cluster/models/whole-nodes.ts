@@ -51,7 +51,7 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '31:20').sort === 'Group' && itemAt(cib.resources, it, '31:55').parent === null,
+            : itemAt(cib.resources, it, '31:20').sort === 'Group' && itemAt(cib.resources, it, '31:58').parent === null,
       )
   )
 }

@@ -1,3 +1,18 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../policy/constraints/implicit.ts'
+export { orderInnerClone as aroundClone } from '../../policy/constraints/implicit.ts'
+export { orderAfterPrevious as behind } from '../../policy/constraints/implicit.ts'
+export { orderGroupActions as ends } from '../../policy/constraints/implicit.ts'
+export { orderForUtilization as makingRoom } from '../../policy/constraints/implicit.ts'
+export { constrainBundle as ofBundle } from '../../policy/constraints/implicit.ts'
+export { constrainClone as ofClone } from '../../policy/constraints/implicit.ts'
+export { constrainGroup as ofGroup } from '../../policy/constraints/implicit.ts'
+export { constrainPrimitive as ofPrimitive } from '../../policy/constraints/implicit.ts'
+export { constrainPromotable as ofPromotable } from '../../policy/constraints/implicit.ts'
+export { constrainReplica as ofReplica } from '../../policy/constraints/implicit.ts'
+export { orderRoleChanges as turned } from '../../policy/constraints/implicit.ts'
+export { addImplicitConstraints as withInner } from '../../policy/constraints/implicit.ts'
+export { constrainMember as withMember } from '../../policy/constraints/implicit.ts'
+export { memberColocation as withNext } from '../../policy/constraints/implicit.ts'
+export { constrainResource as within_ } from '../../policy/constraints/implicit.ts'

@@ -1,3 +1,18 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../policy/assign/promotion.ts'
+export { markUnpromoted as asUnpromoted } from '../../policy/assign/promotion.ts'
+export { guestWillRun as comes } from '../../policy/assign/promotion.ts'
+export { promotionScoreApplies as counts } from '../../policy/assign/promotion.ts'
+export { setNextUnpromoted as leave } from '../../policy/assign/promotion.ts'
+export { hasNoNode as noPlace } from '../../policy/assign/promotion.ts'
+export { mayPromote as promotable } from '../../policy/assign/promotion.ts'
+export { setNextPromoted as promote } from '../../policy/assign/promotion.ts'
+export { sortForPromotion as ranked } from '../../policy/assign/promotion.ts'
+export { setFinalPriority as settled } from '../../policy/assign/promotion.ts'
+export { primitivesIn as siblings } from '../../policy/assign/promotion.ts'
+export { attributeNode as speaker } from '../../policy/assign/promotion.ts'
+export { promotionScore as wish } from '../../policy/assign/promotion.ts'
+export { setPromotionPriority as withPriority } from '../../policy/assign/promotion.ts'
+export { chooseRoles as withRoles } from '../../policy/assign/promotion.ts'
+export { addPromotionScores as withWishes } from '../../policy/assign/promotion.ts'

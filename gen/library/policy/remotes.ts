@@ -1,3 +1,16 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../policy/unpack/remotes.ts'
+export { stateFromConnection as byConnection } from '../../policy/unpack/remotes.ts'
+export { mayFenceByDevice as byDevice } from '../../policy/unpack/remotes.ts'
+export { updateAssignedConnection as connected } from '../../policy/unpack/remotes.ts'
+export { stateAfterAssignment as expected } from '../../policy/unpack/remotes.ts'
+export { unpackRemoteAttributes as heard } from '../../policy/unpack/remotes.ts'
+export { isHistoryReadable as legible } from '../../policy/unpack/remotes.ts'
+export { markUnclean as lost } from '../../policy/unpack/remotes.ts'
+export { banFromRemoteNodes as onRing } from '../../policy/unpack/remotes.ts'
+export { updateFromConnection as reached } from '../../policy/unpack/remotes.ts'
+export { discardTransientState as unheard } from '../../policy/unpack/remotes.ts'
+export { finishRemoteNodes as withConnections } from '../../policy/unpack/remotes.ts'
+export { linkRemovedGuests as withFormerGuests } from '../../policy/unpack/remotes.ts'
+export { setNode as withHost } from '../../policy/unpack/remotes.ts'

@@ -1,3 +1,15 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../policy/graph/propagation.ts'
+export { applyRelation as byTie } from '../../policy/graph/propagation.ts'
+export { fromInstanceFlags as closing } from '../../policy/graph/propagation.ts'
+export { effectiveFirst as completed } from '../../policy/graph/propagation.ts'
+export { updateMinRunnable as counted } from '../../policy/graph/propagation.ts'
+export { actionNode as hostOf } from '../../policy/graph/propagation.ts'
+export { isStable as isCalm } from '../../policy/graph/propagation.ts'
+export { toInstanceFlags as opening } from '../../policy/graph/propagation.ts'
+export { isResourceActive as runs } from '../../policy/graph/propagation.ts'
+export { propagateActionFlags as settled } from '../../policy/graph/propagation.ts'
+export { clonePseudoActionOf as shownBy } from '../../policy/graph/propagation.ts'
+export { applyPredecessors as sweep } from '../../policy/graph/propagation.ts'
+export { updateAction as update } from '../../policy/graph/propagation.ts'

@@ -1,3 +1,16 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../policy/assign/apply-colocation.ts'
+export { colocatedScore as beside } from '../../policy/assign/apply-colocation.ts'
+export { applyRoleToNodeScores as besideRole } from '../../policy/assign/apply-colocation.ts'
+export { applyColocation as follow } from '../../policy/assign/apply-colocation.ts'
+export { applyWithPrimary as meet } from '../../policy/assign/apply-colocation.ts'
+export { applyWithBundle as meetBundle } from '../../policy/assign/apply-colocation.ts'
+export { applyWithClone as meetClone } from '../../policy/assign/apply-colocation.ts'
+export { applyWithPrimitive as meetOne } from '../../policy/assign/apply-colocation.ts'
+export { restrictToNodes as onlyNear } from '../../policy/assign/apply-colocation.ts'
+export { partnerInstance as partner } from '../../policy/assign/apply-colocation.ts'
+export { applyToNodeScores as places } from '../../policy/assign/apply-colocation.ts'
+export { applyToPriority as promotes } from '../../policy/assign/apply-colocation.ts'
+export { applyRoleToPriority as promotesWith } from '../../policy/assign/apply-colocation.ts'
+export { scoreOnAssignedNode as scoreThere } from '../../policy/assign/apply-colocation.ts'

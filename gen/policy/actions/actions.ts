@@ -18,10 +18,10 @@ import {
   type Tie,
   WorkShape,
   type Work_,
-  nothing,
+  noIndices,
   unpromoted,
 } from '../../policy/state.ts'
-import { lost, mayFence, reachable } from '../../policy/unpack/remotes.ts'
+import { markUnclean, mayFence, reachable } from '../../policy/unpack/remotes.ts'
 
 /**
  * Creates and finds actions, and records the orderings between them. Whether a new action is runnable depends on the state of
@@ -31,10 +31,10 @@ import { lost, mayFence, reachable } from '../../policy/unpack/remotes.ts'
 const file = 'spec/policy/actions/actions.mu'
 const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** The updated scheduler state, and the action that was found or created. (spec/policy/actions/actions.mu:16) */
+/** The updated scheduler state, and the action that was found or created. (spec/policy/actions/actions.mu:20) */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
-/** The resource and task at one end of an ordering. (spec/policy/actions/actions.mu:236) */
+/** The resource and task at one end of an ordering. (spec/policy/actions/actions.mu:258) */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
 export const MadeShape: RecordShape = {
@@ -95,87 +95,92 @@ export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
   frequent.items.map(task => [task, Key$({ task, interval: 0, about: null, moment: '' })] as const),
 )
 
-/** spec/policy/actions/actions.mu:12 */
-export function fits(action: Action, key: Key, node: number | null): boolean {
+/** spec/policy/actions/actions.mu:16 */
+export function matchesKey(action: Action, key: Key, node: number | null): boolean {
   return action.key.task === key.task && (node === null || action.host === node) && same(action.key, key)
 }
 
-/** The key of a task that does not recur. (spec/policy/actions/actions.mu:19) */
-export function plain(task: Task): Key {
-  return get(plainKeys, task) ?? alter(valueAt(plainKeys, 'Monitor', '19:53'), { task })
+/** The key of a task that does not recur. (spec/policy/actions/actions.mu:23) */
+export function taskKey(task: Task): Key {
+  return get(plainKeys, task) ?? alter(valueAt(plainKeys, 'Monitor', '23:61'), { task })
 }
 
-/** spec/policy/actions/actions.mu:20 */
-export function recurring(interval: number): Key {
+/** spec/policy/actions/actions.mu:24 */
+export function monitorKey(interval: number): Key {
   return Key$({ task: 'Monitor', interval, about: null, moment: '' })
 }
 
 /**
  * The actions of a resource with this key, oldest first. A `node` of None matches any node.
- * (spec/policy/actions/actions.mu:23)
+ * (spec/policy/actions/actions.mu:28)
  */
-export function those(work: Work_, r: number, key: Key, node: number | null): List<number> {
+export function findActions(work: Work_, r: number, key: Key, node: number | null): List<number> {
   return new List<number>(
-    itemAt(work.acts, r, '24:15').items.filter(a => fits(itemAt(work.actions, a, '24:39'), key, node)),
+    itemAt(work.acts, r, '29:15').items.filter(a => matchesKey(itemAt(work.actions, a, '29:56'), key, node)),
   )
 }
 
 /**
  * The newest action of a resource with this task. A `node` of None matches any node.
- * (spec/policy/actions/actions.mu:27)
+ * (spec/policy/actions/actions.mu:32)
  */
-export function latest(work: Work_, r: number, task: Task, node: number | null): number | null {
-  const all = itemAt(work.acts, r, '28:13')
+export function latestAction(work: Work_, r: number, task: Task, node: number | null): number | null {
+  const all = itemAt(work.acts, r, '33:13')
   let at2: number = size(all) - 1
   const limit = size(all)
-  for (let turn = 0; at2 >= 0 && !does(itemAt(work.actions, itemAt(all, at2, '30:43'), '30:30'), task, node); turn++) {
-    round(turn, limit, '30:3')
-    at2 = int(at2 - 1, '30:89')
+  for (let turn = 0; at2 >= 0 &&
+    !matchesTask(itemAt(work.actions, itemAt(all, at2, '35:50'), '35:37'), task, node); turn++) {
+    round(turn, limit, '35:3')
+    at2 = int(at2 - 1, '36:11')
   }
-  return at2 < 0 ? null : itemAt(all, at2, '31:40')
+  return at2 < 0 ? null : itemAt(all, at2, '38:40')
 }
 
-/** spec/policy/actions/actions.mu:34 */
-export function does(action: Action, task: Task, node: number | null): boolean {
+/** spec/policy/actions/actions.mu:41 */
+export function matchesTask(action: Action, task: Task, node: number | null): boolean {
   return action.task === task && (node === null || action.host === node)
 }
 
 /**
  * Finds or creates the action of a resource with this key on a node. It becomes required as soon as one caller does not pass
  * `optional`, except that non-recurring actions of an unmanaged resource are optional.
- * (spec/policy/actions/actions.mu:38)
+ * (spec/policy/actions/actions.mu:46)
  */
-export function act(given2: Work_, r: number, key: Key, node: number | null, optional: boolean): Made {
+export function ensureAction(given2: Work_, r: number, key: Key, node: number | null, optional: boolean): Made {
   const same2 = new List<number>(
-    itemAt(given2.acts, r, '41:14').items.filter(
-      a => fits(itemAt(given2.actions, a, '42:16'), key, itemAt(given2.actions, a, '42:42').host === null ? null : node)
+    itemAt(given2.acts, r, '49:14').items.filter(
+      a => matchesKey(
+        itemAt(given2.actions, a, '50:22'),
+        key,
+        itemAt(given2.actions, a, '50:48').host === null ? null : node,
+      )
     ),
   )
   let work: Work_ = given2
   let a2: number = first(same2) ?? size(given2.actions)
   if (a2 === size(given2.actions)) {
-    work = withAction(work, r, key, node, optional)
+    work = appendAction(work, r, key, node, optional)
   } else if (node !== null) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '49:5'), { host: node }), '49:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '57:5'), { host: node }), '57:5'),
     })
   }
-  const resource = itemAt(work.resources, r, '51:18')
-  const action = itemAt(work.actions, a2, '52:16')
+  const resource = itemAt(work.resources, r, '59:18')
+  const action = itemAt(work.actions, a2, '60:16')
   if (action.host !== null && !action.pseudo && !resource.managed && key.interval === 0) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '54:5'), { optional: true }), '54:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '62:5'), { optional: true }), '62:5'),
     })
   } else if (action.optional && !optional) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '56:5'), { optional: false }), '56:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '64:5'), { optional: false }), '64:5'),
     })
   }
-  return Made$({ work: possible(work, a2), action: a2 })
+  return Made$({ work: updateRunnable(work, a2), action: a2 })
 }
 
-/** Appends a new action, without looking for an existing one. (spec/policy/actions/actions.mu:62) */
-export function withAction(given2: Work_, r: number | null, key: Key, node: number | null, optional: boolean): Work_ {
+/** Appends a new action, without looking for an existing one. (spec/policy/actions/actions.mu:70) */
+export function appendAction(given2: Work_, r: number | null, key: Key, node: number | null, optional: boolean): Work_ {
   const a = size(given2.actions)
   const action = Action$({
     resource: r,
@@ -183,7 +188,7 @@ export function withAction(given2: Work_, r: number | null, key: Key, node: numb
     task: key.task,
     host: node,
     needs: r !== null && (key.task === 'Start' || key.task === 'Promote')
-      ? itemAt(given2.resources, r, '70:69').needs
+      ? itemAt(given2.resources, r, '78:69').needs
       : 'Nothing',
     optional,
     runnable: true,
@@ -200,11 +205,11 @@ export function withAction(given2: Work_, r: number | null, key: Key, node: numb
   })
   let work: Work_ = alter(given2, {
     actions: append(given2.actions, action),
-    before: append(given2.before, nothing),
-    after: append(given2.after, nothing),
+    before: append(given2.before, noIndices),
+    after: append(given2.after, noIndices),
   })
   if (r !== null) {
-    work = alter(work, { acts: replaceAt(work.acts, r, append(itemAt(work.acts, r, '92:47'), a), '92:20') })
+    work = alter(work, { acts: replaceAt(work.acts, r, append(itemAt(work.acts, r, '100:58'), a), '100:20') })
   } else {
     const key2 = Event$({ host: node, key })
     work = alter(work, { events: put(work.events, key2, a) })
@@ -214,11 +219,11 @@ export function withAction(given2: Work_, r: number | null, key: Key, node: numb
 
 /**
  * Updates whether an action is runnable, from its node's state and from quorum. A node on which a managed resource must be
- * stopped but which is unreachable is marked for fencing. (spec/policy/actions/actions.mu:100)
+ * stopped but which is unreachable is marked for fencing. (spec/policy/actions/actions.mu:108)
  */
-export function possible(work: Work_, a: number): Work_ {
+export function updateRunnable(work: Work_, a: number): Work_ {
   let work2: Work_ = work
-  const action = itemAt(work2.actions, a, '101:16')
+  const action = itemAt(work2.actions, a, '109:16')
   const r = action.resource ?? 0
   if (action.pseudo || action.task === 'ClearHistory') {
     return work2
@@ -226,49 +231,49 @@ export function possible(work: Work_, a: number): Work_ {
   const h = action.host
   if (h === null) {
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '105:13'), { runnable: false }), '105:13'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '113:13'), { runnable: false }), '113:13'),
     })
   } else {
-    const node = itemAt(work2.hosts, h, '107:18')
+    const node = itemAt(work2.hosts, h, '115:18')
     if (!reachable(node)) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '109:9'), { runnable: false }), '109:9'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '117:9'), { runnable: false }), '117:9'),
       })
-      if (action.task === 'Stop' && itemAt(work2.resources, r, '110:36').managed && !node.unclean) {
-        work2 = lost(work2, h, Unstoppable$({ kind: 'Unstoppable' }))
+      if (action.task === 'Stop' && itemAt(work2.resources, r, '118:36').managed && !node.unclean) {
+        work2 = markUnclean(work2, h, Unstoppable$({ kind: 'Unstoppable' }))
       }
     } else if (node.pending) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '114:9'), { runnable: false }), '114:9'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '122:9'), { runnable: false }), '122:9'),
       })
     } else if (action.needs === 'Nothing') {
       if (action.reason !== null) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '117:36'), { reason: null }), '117:36'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '125:36'), { reason: null }), '125:36'),
         })
       }
       const runnable = node.reach !== 'Guest' || mayFence(work2, h)
       if (runnable !== action.runnable) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '119:42'), { runnable }), '119:42'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '127:42'), { runnable }), '127:42'),
         })
       }
     } else {
-      work2 = byQuorum(work2, a, r)
+      work2 = applyQuorumPolicy(work2, a, r)
     }
   }
   return work2
 }
 
-/** Applies no-quorum-policy to an action that requires quorum or fencing. (spec/policy/actions/actions.mu:128) */
-export function byQuorum(work: Work_, a: number, r: number): Work_ {
+/** Applies no-quorum-policy to an action that requires quorum or fencing. (spec/policy/actions/actions.mu:136) */
+export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '129:18')
+  const resource = itemAt(work2.resources, r, '137:18')
   const options = work2.options
   const hasPromotableRole = resource.role >= unpromoted
   if (options.quorate || options.policy === 'Ignore' || options.policy === 'FenceAll') {
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '133:5'), { runnable: true }), '133:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '141:5'), { runnable: true }), '141:5'),
     })
   } else if (options.policy === 'DemoteAll' && hasPromotableRole) {
     if (resource.next > unpromoted) {
@@ -276,13 +281,13 @@ export function byQuorum(work: Work_, a: number, r: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '135:37'), { next: unpromoted }),
-          '135:37',
+          alter(itemAt(work2.resources, r, '143:41'), { next: unpromoted }),
+          '143:41',
         ),
       })
     }
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '136:5'), { runnable: true }), '136:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '144:5'), { runnable: true }), '144:5'),
     })
   } else if (options.policy === 'Freeze') {
     if (!active(work2, resource) || resource.next > resource.role) {
@@ -290,11 +295,11 @@ export function byQuorum(work: Work_, a: number, r: number): Work_ {
         actions: replaceAt(
           work2.actions,
           a,
-          alter(itemAt(work2.actions, a, '139:26'), {
+          alter(itemAt(work2.actions, a, '147:26'), {
             runnable: false,
             reason: QuorumFrozen$({ kind: 'QuorumFrozen' }),
           }),
-          '139:7',
+          '147:7',
         ),
       })
     }
@@ -303,8 +308,8 @@ export function byQuorum(work: Work_, a: number, r: number): Work_ {
       actions: replaceAt(
         work2.actions,
         a,
-        alter(itemAt(work2.actions, a, '142:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
-        '142:5',
+        alter(itemAt(work2.actions, a, '150:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
+        '150:5',
       ),
     })
   }
@@ -313,113 +318,113 @@ export function byQuorum(work: Work_, a: number, r: number): Work_ {
 
 /**
  * Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.
- * (spec/policy/actions/actions.mu:147)
+ * (spec/policy/actions/actions.mu:155)
  */
 export function active(work: Work_, resource: Resource): boolean {
   return resource.active.items.some(
-    h => itemAt(work.hosts, h, '148:32').unclean || itemAt(work.hosts, h, '148:57').online || !resource.managed
+    h => itemAt(work.hosts, h, '156:32').unclean || itemAt(work.hosts, h, '156:57').online || !resource.managed
   )
 }
 
-/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions/actions.mu:151) */
-export function event(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
-  const made = act(given2, r, plain(task), null, optional)
+/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions/actions.mu:159) */
+export function ensurePseudoAction(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
+  const made = ensureAction(given2, r, taskKey(task), null, optional)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '154:3'), { pseudo: true }), '154:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '162:3'), { pseudo: true }), '162:3'),
   })
   if (runnable) {
     const key2 = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '155:17'), { runnable: true }), '155:17'),
+      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '163:17'), { runnable: true }), '163:17'),
     })
   }
   return Made$({ work, action: made.action })
 }
 
-/** spec/policy/actions/actions.mu:159 */
-export function eventOn(work: Work_, key: Key, node: number | null): number | null {
+/** spec/policy/actions/actions.mu:167 */
+export function findNodeAction(work: Work_, key: Key, node: number | null): number | null {
   return get(work.events, Event$({ host: node, key }))
 }
 
 /**
  * Finds or creates a node's load_stopped pseudo-action, which is always required.
- * (spec/policy/actions/actions.mu:162)
+ * (spec/policy/actions/actions.mu:171)
  */
-export function unloaded(given2: Work_, h: number): Made {
-  const known = eventOn(given2, plain('Unloaded'), h)
+export function ensureLoadStopped(given2: Work_, h: number): Made {
+  const known = findNodeAction(given2, taskKey('Unloaded'), h)
   const a = known ?? size(given2.actions)
   if (known !== null) {
     return Made$({ work: given2, action: a })
   }
-  let work: Work_ = withAction(given2, null, plain('Unloaded'), h, false)
+  let work: Work_ = appendAction(given2, null, taskKey('Unloaded'), h, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '167:3'), { pseudo: true }), '167:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '176:3'), { pseudo: true }), '176:3'),
   })
   return Made$({ work, action: a })
 }
 
 /**
  * Finds or creates the fencing action of a node. It is required if the node can be fenced.
- * (spec/policy/actions/actions.mu:172)
+ * (spec/policy/actions/actions.mu:181)
  */
-export function fence(given2: Work_, h: number): Made {
+export function ensureFencing(given2: Work_, h: number): Made {
   let work: Work_ = given2
-  const known = eventOn(work, plain('Fence'), h)
+  const known = findNodeAction(work, taskKey('Fence'), h)
   const a = known ?? size(work.actions)
   if (known === null) {
-    work = withAction(work, null, plain('Fence'), h, true)
+    work = appendAction(work, null, taskKey('Fence'), h, true)
   }
-  const node = itemAt(work.hosts, h, '177:14')
+  const node = itemAt(work.hosts, h, '186:14')
   const usual = node.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '179:3'), { reason: node.cause ?? usual }),
-      '179:3',
+      alter(itemAt(work.actions, a, '188:3'), { reason: node.cause ?? usual }),
+      '188:3',
     ),
   })
   if (mayFence(work, h)) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '180:26'), { optional: false }), '180:26'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '189:26'), { optional: false }), '189:26'),
     })
   }
   return Made$({ work, action: a })
 }
 
-/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions/actions.mu:185) */
-export function because(made: Made, cause: Cause): Work_ {
+/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions/actions.mu:194) */
+export function setReason(made: Made, cause: Cause): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '187:3'), { reason: cause }), '187:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '196:3'), { reason: cause }), '196:3'),
   })
   return work
 }
 
 /**
  * Adds an ordering relation between two actions, unless they already have one with any of these flags.
- * (spec/policy/actions/actions.mu:194)
+ * (spec/policy/actions/actions.mu:203)
  */
-export function tie(given2: Work_, first2: number, next: number, orderFlags: SortedSet<Bond>): Work_ {
-  const fewer = size(itemAt(given2.after, first2, '196:23')) < size(itemAt(given2.before, next, '196:50'))
-    ? itemAt(given2.after, first2, '196:75')
-    : itemAt(given2.before, next, '196:99')
+export function relate(given2: Work_, first2: number, next: number, orderFlags: SortedSet<Bond>): Work_ {
+  const fewer = size(itemAt(given2.after, first2, '205:23')) < size(itemAt(given2.before, next, '205:50'))
+    ? itemAt(given2.after, first2, '205:75')
+    : itemAt(given2.before, next, '205:99')
   if (size(orderFlags) === 0 ||
     fewer.items.some(
-      t => itemAt(given2.ties, t, '199:7').next === next &&
-        itemAt(given2.ties, t, '199:38').first === first2 &&
-        meets(itemAt(given2.ties, t, '199:71').bonds, orderFlags)
+      t => itemAt(given2.ties, t, '208:7').next === next &&
+        itemAt(given2.ties, t, '209:13').first === first2 &&
+        meets(itemAt(given2.ties, t, '210:13').bonds, orderFlags)
     )) {
     return given2
   }
   const t2 = size(given2.ties)
   let after: List<List<number>> = given2.after
   let before2: List<List<number>> = given2.before
-  after = replaceAt(after, first2, append(itemAt(after, first2, '205:26'), t2), '205:3')
-  before2 = replaceAt(before2, next, append(itemAt(before2, next, '206:26'), t2), '206:3')
+  after = replaceAt(after, first2, append(itemAt(after, first2, '216:26'), t2), '216:3')
+  before2 = replaceAt(before2, next, append(itemAt(before2, next, '217:26'), t2), '217:3')
   return alter(given2, {
     ties: append(given2.ties, Tie$({ first: first2, next, bonds: orderFlags })),
     after,
@@ -429,9 +434,9 @@ export function tie(given2: Work_, first2: number, next: number, orderFlags: Sor
 
 /**
  * Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
- * (spec/policy/actions/actions.mu:215)
+ * (spec/policy/actions/actions.mu:226)
  */
-export function order(given2: Work_, first2: End, next: End, orderFlags: SortedSet<Bond>): Work_ {
+export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: SortedSet<Bond>): Work_ {
   return nested(
     () => {
       if (size(orderFlags) === 0) {
@@ -441,7 +446,7 @@ export function order(given2: Work_, first2: End, next: End, orderFlags: SortedS
         orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds: orderFlags })),
       })
       const b = subject(work, next)
-      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '219:32').migratable) {
+      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '235:32').migratable) {
         return work
       }
       const a = subject(work, first2)
@@ -449,8 +454,8 @@ export function order(given2: Work_, first2: End, next: End, orderFlags: SortedS
       if (r !== null) {
         const s = b.resource
         if (s !== null) {
-          if (r !== s && !above(work, r, s) && !above(work, s, r)) {
-            return withMigrations(work, r, a.task, s, b.task)
+          if (r !== s && !hasAncestor(work, r, s) && !hasAncestor(work, s, r)) {
+            return orderMigrations(work, r, a.task, s, b.task)
           }
         }
         {
@@ -459,11 +464,11 @@ export function order(given2: Work_, first2: End, next: End, orderFlags: SortedS
       }
       return work
     },
-    '215:1',
+    '226:1',
   )
 }
 
-/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions/actions.mu:232) */
+/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions/actions.mu:248) */
 export function orderTasks(
   work: Work_,
   r: number,
@@ -474,50 +479,50 @@ export function orderTasks(
 ): Work_ {
   return nested(
     () => {
-      return order(
+      return addOrdering(
         work,
-        Any$({ kind: 'Any', resource: r, key: plain(task) }),
-        Any$({ kind: 'Any', resource: s, key: plain(next) }),
+        Any$({ kind: 'Any', resource: r, key: taskKey(task) }),
+        Any$({ kind: 'Any', resource: s, key: taskKey(next) }),
         orderFlags,
       )
     },
-    '232:1',
+    '248:1',
   )
 }
 
-/** spec/policy/actions/actions.mu:238 */
+/** spec/policy/actions/actions.mu:260 */
 export function subject(work: Work_, end: End): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
     return Subject$({
-      resource: itemAt(work.actions, a, '239:32').resource,
-      task: itemAt(work.actions, a, '239:64').task,
+      resource: itemAt(work.actions, a, '261:37').resource,
+      task: itemAt(work.actions, a, '261:69').task,
     })
   }
   const { resource: r, key } = end
   return Subject$({ resource: r, task: key.task })
 }
 
-/** Whether `s` is an ancestor of `r`. (spec/policy/actions/actions.mu:244) */
-export function above(work: Work_, r: number, s: number): boolean {
+/** Whether `s` is an ancestor of `r`. (spec/policy/actions/actions.mu:266) */
+export function hasAncestor(work: Work_, r: number, s: number): boolean {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '244:52').parent
+      const p = itemAt(work.resources, r, '266:68').parent
       if (p === null) return false
-      return p === s || above(work, p, s)
+      return p === s || hasAncestor(work, p, s)
     },
-    '244:1',
+    '266:1',
   )
 }
 
 /**
  * Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them.
- * (spec/policy/actions/actions.mu:250)
+ * (spec/policy/actions/actions.mu:272)
  */
-export function withMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
+export function orderMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
   return nested(
     () => {
-      const firstMigrates = itemAt(work.resources, r, '251:23').migratable
+      const firstMigrates = itemAt(work.resources, r, '273:23').migratable
       const startStopFlags = firstMigrates ? Bond$After$Unmigrated : Bond$After
       if (task === 'Start' && next === 'Start') {
         const both = firstMigrates ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', Bond$After) : work
@@ -526,7 +531,7 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       if (task === 'Promote' && next === 'Start') {
         return orderTasks(work, r, 'Promote', s, 'MigrateTo', Bond$After)
       }
-      const partial = itemAt(work.resources, s, '261:17').migration !== null
+      const partial = itemAt(work.resources, s, '283:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
         const orderFlags = task === 'Stop' ? startStopFlags : Bond$After
         const ahead = orderTasks(work, r, task, s, 'MigrateTo', orderFlags)
@@ -534,6 +539,6 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       }
       return work
     },
-    '250:1',
+    '272:1',
   )
 }

@@ -4,15 +4,15 @@ import { alter, drop, get, includes, indices, size } from '../../../src/core/ops
 import { partialOps } from '../../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
-import { act, because, order, orderTasks, plain, recurring } from '../../policy/actions/actions.ts'
+import { addOrdering, ensureAction, monitorKey, orderTasks, setReason, taskKey } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { cancelMonitor, cancelled, enabled } from '../../policy/actions/recurring.ts'
-import { unfenced } from '../../policy/actions/unfencing.ts'
+import { cancelMonitor, cancellationOf, enabled } from '../../policy/actions/recurring.ts'
+import { requireUnfencing } from '../../policy/actions/unfencing.ts'
 import type { Change, History, Outcome, ResourceEntry } from '../../policy/cib.ts'
 import { type Bond, type End, type Resource, type Work_, allNamed, available } from '../../policy/state.ts'
-import { timeoutOf, unexpired } from '../../policy/unpack/failures.ts'
-import { sinceStart } from '../../policy/unpack/history.ts'
-import { type Reading_, ageOf, effective } from '../../policy/unpack/operations.ts'
+import { failureTimeoutOf, unexpiredFailCount } from '../../policy/unpack/failures.ts'
+import { lastStartIndex } from '../../policy/unpack/history.ts'
+import { type Reading_, effectiveExitCode, expiryOf } from '../../policy/unpack/operations.ts'
 
 /**
  * Compares operation history with the current configuration. A changed agent or parameter causes a restart or a reload
@@ -82,21 +82,21 @@ export function changeOf(digests: Digests, own: boolean): Change {
 }
 
 /** Checks the history on every node that is available or in maintenance. (spec/policy/actions/changes.mu:30) */
-export function withChanges(work: Work_): Work_ {
+export function handleDefinitionChanges(work: Work_): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.cib.nodes).items) {
     const p = itemAt(work2.cib.nodes, h, '32:8').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work2.hosts, h, '32:47').maintenance || available(itemAt(work2.hosts, h, '32:86'))) {
+        if (itemAt(work2.hosts, h, '32:52').maintenance || available(itemAt(work2.hosts, h, '32:91'))) {
           for (const history of p.histories.items) {
             const e = get(work2.entries, history.name) ?? -1
             const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work2.cib.resources, e, '36:54'), history)
             for (const r of allNamed(work2, history.name).items) {
               const resource = itemAt(work2.resources, r, '38:26')
               const idle = sameAgent && resource.entry === e && !resource.removed && !includes(resource.active, h)
-              if (!idle && size(history.outcomes) !== 0 && answersTo(resource, history.number)) {
-                work2 = compared(work2, r, h, history)
+              if (!idle && size(history.outcomes) !== 0 && hasHistoryNumber(resource, history.number)) {
+                work2 = checkHistory(work2, r, h, history)
               }
             }
           }
@@ -112,7 +112,7 @@ export function withChanges(work: Work_): Work_ {
 }
 
 /** Whether a primitive is recorded in history under this instance number. (spec/policy/actions/changes.mu:50) */
-export function answersTo(resource: Resource, number2: number | null): boolean {
+export function hasHistoryNumber(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
@@ -126,33 +126,33 @@ export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
  * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
  * (spec/policy/actions/changes.mu:58)
  */
-export function compared(work: Work_, r: number, h: number, history: History): Work_ {
+export function checkHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
   const resource = itemAt(work2.resources, r, '59:18')
   if (resource.removed) {
-    work2 = resource.parent === null ? cleaned(work2, r, h) : work2
+    work2 = resource.parent === null ? scheduleHistoryDeletion(work2, r, h) : work2
     return work2
   }
   const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '64:36'), history)
   if (!includes(resource.active, h)) {
-    work2 = agentChanged ? cleaned(work2, r, h) : work2
+    work2 = agentChanged ? scheduleHistoryDeletion(work2, r, h) : work2
     return work2
   }
   if (agentChanged) {
-    work2 = cleaned(act(work2, r, plain('Stop'), h, false).work, r, h)
+    work2 = scheduleHistoryDeletion(ensureAction(work2, r, taskKey('Stop'), h, false).work, r, h)
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:5'), { starting: true }), '71:5'),
     })
   }
-  const since = sinceStart(history.outcomes)
+  const since = lastStartIndex(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '75:26'), '75:9').task === 'stop' &&
+    itemAt(history.outcomes, int(since - 1, '75:25'), '75:9').task === 'stop' &&
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work2
   }
   for (const i of indices(history.outcomes).items) {
     if (i >= since) {
-      work2 = withOutcome(work2, r, h, itemAt(history.outcomes, i, '80:53'))
+      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '80:52'))
     }
   }
   return work2
@@ -162,13 +162,13 @@ export function compared(work: Work_, r: number, h: number, history: History): W
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
  * (spec/policy/actions/changes.mu:85)
  */
-export function cleaned(given2: Work_, r: number, h: number): Work_ {
+export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
   if (itemAt(given2.resources, r, '86:6').failed ||
     itemAt(given2.hosts, h, '86:35').unclean ||
     !itemAt(given2.hosts, h, '86:65').online) {
     return given2
   }
-  const work = orderTasks(act(given2, r, plain('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
+  const work = orderTasks(ensureAction(given2, r, taskKey('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
   return orderTasks(work, r, 'Delete', r, 'Start', Bond$After)
 }
 
@@ -176,64 +176,65 @@ export function cleaned(given2: Work_, r: number, h: number): Work_ {
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
  * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:95)
  */
-export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
+export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   const resource = itemAt(given2.resources, r, '96:18')
   const repeats = o.interval > 0
   if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '98:43').maintenance)) {
-    return ended(given2, r, h, o.interval)
+    return cancelAfterStop(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
     return given2
   }
   const configured = resource.operations.items.some(p => p.name === o.task && p.interval === o.interval && enabled(p))
   if (repeats && !configured) {
-    return forgotten(given2.options.cancelRemoved ? ended(given2, r, h, o.interval) : given2, r, h)
+    return clearFailCountIfAny(given2.options.cancelRemoved ? cancelAfterStop(given2, r, h, o.interval) : given2, r, h)
   }
   const expired = repeats &&
-    effective(o.code) !== o.expected &&
-    ageOf(Reading$({ work: given2, r, h, remedy: 'ignore', failure: null }), o).over
+    effectiveExitCode(o.code) !== o.expected &&
+    expiryOf(Reading$({ work: given2, r, h, remedy: 'ignore', failure: null }), o).over
   if (!expired && (o.parameters === 'Same' || o.parameters === 'Secret')) {
     return given2
   }
-  return forgotten(adapted(given2, r, h, o), r, h)
+  return clearFailCountIfAny(handleParameterChange(given2, r, h, o), r, h)
 }
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:118)
+ * (spec/policy/actions/changes.mu:122)
  */
-export function forgotten(work: Work_, r: number, h: number): Work_ {
-  return unexpired(work, r, h, timeoutOf(work, r)).count === 0
+export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
+  return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
     ? work
-    : act(work, r, plain('ClearFailures'), h, false).work
+    : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:123) */
-export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:127) */
+export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
-  return order(
+  return addOrdering(
     work,
-    Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
-    Done$({ kind: 'Done', action: cancelled(work, r, interval, h) }),
+    Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
+    Done$({ kind: 'Done', action: cancellationOf(work, r, interval, h) }),
     Bond$After,
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:129) */
-export function withoutOldFailures(work: Work_): Work_ {
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:133) */
+export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '132:8').removed) {
+    if (itemAt(work2.resources, r, '136:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '134:12').online && unexpired(work2, r, h, timeoutOf(work2, r)).count > 0) {
-          const made = act(work2, r, plain('ClearFailures'), h, false)
-          work2 = order(
+        if (itemAt(work2.hosts, h, '138:12').online &&
+          unexpiredFailCount(work2, r, h, failureTimeoutOf(work2, r)).count > 0) {
+          const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
+          work2 = addOrdering(
             made.work,
             Done$({ kind: 'Done', action: made.action }),
-            Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
+            Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
             Bond$After,
           )
         }
@@ -245,50 +246,50 @@ export function withoutOldFailures(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
- * restarted. A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:145)
+ * restarted. A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:149)
  */
-export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ {
+export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
-    const made = act(given2, r, recurring(o.interval), h, true)
+    const made = ensureAction(given2, r, monitorKey(o.interval), h, true)
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '149:5'), { anew: true }), '149:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '153:5'), { anew: true }), '153:5'),
     })
     return work
   }
   const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '153:17').device
-    ? unfenced(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
+  const work2 = itemAt(given2.resources, r, '157:17').device
+    ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
-    ? reloaded(work2, r, h)
-    : because(act(work2, r, plain('Start'), null, false), Redefined$({ kind: 'Redefined' }))
+    ? scheduleReload(work2, r, h)
+    : setReason(ensureAction(work2, r, taskKey('Start'), null, false), Redefined$({ kind: 'Redefined' }))
 }
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:158)
+ * (spec/policy/actions/changes.mu:164)
  */
-export function reloaded(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '159:18')
+export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
+  const resource = itemAt(given2.resources, r, '165:18')
   if (!resource.managed || resource.failed) {
     return given2
   }
   if (resource.starting) {
-    return act(given2, r, plain('Stop'), h, false).work
+    return ensureAction(given2, r, taskKey('Stop'), h, false).work
   }
-  const made = act(given2, r, plain('Reload'), h, false)
+  const made = ensureAction(given2, r, taskKey('Reload'), h, false)
   const orderFlags = Bond$After$Cancels
-  return order(
-    order(
-      because(made, Redefined$({ kind: 'Redefined' })),
+  return addOrdering(
+    addOrdering(
+      setReason(made, Redefined$({ kind: 'Redefined' })),
       Done$({ kind: 'Done', action: made.action }),
-      Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
+      Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
       orderFlags,
     ),
     Done$({ kind: 'Done', action: made.action }),
-    Any$({ kind: 'Any', resource: r, key: plain('Demote') }),
+    Any$({ kind: 'Any', resource: r, key: taskKey('Demote') }),
     orderFlags,
   )
 }

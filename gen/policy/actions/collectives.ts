@@ -4,9 +4,9 @@ import { alter, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../../src/core/value.ts'
-import { event } from '../../policy/actions/actions.ts'
-import { announced, betweenNotices } from '../../policy/actions/notifications.ts'
-import { withMoves } from '../../policy/actions/primitives.ts'
+import { ensurePseudoAction } from '../../policy/actions/actions.ts'
+import { addNotifyPseudoActions, orderNotifications } from '../../policy/actions/notifications.ts'
+import { schedulePrimitive } from '../../policy/actions/primitives.ts'
 import { infinity } from '../../policy/scores.ts'
 import type { Action, Task, Work_ } from '../../policy/state.ts'
 import { cloneIn, instancesIn } from '../../policy/unpack/replicas.ts'
@@ -22,7 +22,7 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 
 /**
  * A summary of the required actions of a collective's instances. `runs` means that one is currently active.
- * (spec/policy/actions/collectives.mu:59)
+ * (spec/policy/actions/collectives.mu:61)
  */
 export type Doings = Rec & {
   readonly starts: boolean
@@ -50,32 +50,32 @@ export const DoingsShape: RecordShape = {
 const Doings$ = maker<Doings>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
 
 /** spec/policy/actions/collectives.mu:12 */
-export function planned(work: Work_): Work_ {
+export function scheduleActions(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of work2.top.items) {
-    work2 = plan(work2, r)
+    work2 = scheduleResource(work2, r)
   }
   return work2
 }
 
 /** spec/policy/actions/collectives.mu:16 */
-export function plan(work: Work_, r: number): Work_ {
+export function scheduleResource(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       const resource = itemAt(work2.resources, r, '17:18')
       if (resource.sort === 'Primitive') {
-        work2 = withMoves(work2, r)
+        work2 = schedulePrimitive(work2, r)
         return work2
       }
       if (resource.sort === 'Bundle') {
-        work2 = ofBundle(work2, r)
+        work2 = scheduleBundle(work2, r)
         return work2
       }
       for (const m of resource.members.items) {
-        work2 = plan(work2, m)
+        work2 = scheduleResource(work2, m)
       }
-      work2 = resource.sort === 'Group' ? ofGroup(work2, r) : ofClone(work2, r)
+      work2 = resource.sort === 'Group' ? scheduleGroup(work2, r) : scheduleClone(work2, r)
       return work2
     },
     '16:1',
@@ -83,38 +83,38 @@ export function plan(work: Work_, r: number): Work_ {
 }
 
 /** spec/policy/actions/collectives.mu:30 */
-export function ofGroup(work: Work_, r: number): Work_ {
+export function scheduleGroup(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   for (const task of List.of<Task>('Start', 'Running', 'Stop', 'Stopped').items) {
-    work2 = event(work2, r, task, true, true).work
+    work2 = ensurePseudoAction(work2, r, task, true, true).work
   }
-  if (itemAt(work2.resources, r, '32:6').promotable) {
+  if (itemAt(work2.resources, r, '34:6').promotable) {
     for (const task2 of List.of<Task>('Demote', 'Demoted', 'Promote', 'Promoted').items) {
-      work2 = event(work2, r, task2, true, true).work
+      work2 = ensurePseudoAction(work2, r, task2, true, true).work
     }
   }
   return work2
 }
 
-/** spec/policy/actions/collectives.mu:39 */
-export function ofBundle(work: Work_, r: number): Work_ {
+/** spec/policy/actions/collectives.mu:41 */
+export function scheduleBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, r, '40:12').replicas.items) {
+      for (const p of itemAt(work2.resources, r, '42:12').replicas.items) {
         for (const part of List.of<number | null>(p.address, p.container, p.connection).items) {
           if (part !== null) {
-            work2 = plan(work2, part)
+            work2 = scheduleResource(work2, part)
           } else {}
         }
       }
-      work2 = ofClone(work2, r)
+      work2 = scheduleClone(work2, r)
       const c = cloneIn(work2, r)
       if (c !== null) {
-        work2 = plan(work2, c)
-        if (itemAt(work2.resources, c, '48:8').promotable) {
+        work2 = scheduleResource(work2, c)
+        if (itemAt(work2.resources, c, '50:8').promotable) {
           for (const task of List.of<Task>('Promote', 'Promoted', 'Demote', 'Demoted').items) {
-            const made = event(work2, r, task, true, true)
+            const made = ensurePseudoAction(work2, r, task, true, true)
             work2 = made.work
             if (task === 'Promoted' || task === 'Demoted') {
               const key = made.action
@@ -122,8 +122,8 @@ export function ofBundle(work: Work_, r: number): Work_ {
                 actions: replaceAt(
                   work2.actions,
                   key,
-                  alter(itemAt(work2.actions, key, '52:50'), { priority: infinity }),
-                  '52:50',
+                  alter(itemAt(work2.actions, key, '54:50'), { priority: infinity }),
+                  '54:50',
                 ),
               })
             }
@@ -132,18 +132,18 @@ export function ofBundle(work: Work_, r: number): Work_ {
       } else {}
       return work2
     },
-    '39:1',
+    '41:1',
   )
 }
 
-/** spec/policy/actions/collectives.mu:61 */
-export function doings(work: Work_, r: number): Doings {
+/** spec/policy/actions/collectives.mu:70 */
+export function actionSummary(work: Work_, r: number): Doings {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '62:6').members) === 0) {
-        return doingsOf(work, r)
+      if (size(itemAt(work.resources, r, '71:6').members) === 0) {
+        return primitiveSummary(work, r)
       }
-      const all = new List<Doings>(instancesIn(work, r).items.map(m => doings(work, m)))
+      const all = new List<Doings>(instancesIn(work, r).items.map(m => actionSummary(work, m)))
       return Doings$({
         starts: all.items.some(d => d.starts),
         stops: all.items.some(d2 => d2.stops),
@@ -153,15 +153,15 @@ export function doings(work: Work_, r: number): Doings {
         demotes: all.items.some(d6 => d6.demotes),
       })
     },
-    '61:1',
+    '70:1',
   )
 }
 
-/** spec/policy/actions/collectives.mu:74 */
-export function doingsOf(work: Work_, r: number): Doings {
+/** spec/policy/actions/collectives.mu:83 */
+export function primitiveSummary(work: Work_, r: number): Doings {
   const needed = new List<Action>(
-    itemAt(work.acts, r, '75:42').items.filter(a => !itemAt(work.actions, a, '75:65').optional).map(
-      a => itemAt(work.actions, a, '75:17')
+    itemAt(work.acts, r, '84:42').items.filter(a => !itemAt(work.actions, a, '84:76').optional).map(
+      a => itemAt(work.actions, a, '84:17')
     ),
   )
   const starts = needed.items.some(a2 => a2.task === 'Start' && a2.runnable)
@@ -170,7 +170,7 @@ export function doingsOf(work: Work_, r: number): Doings {
     starts,
     stops,
     restarts: starts && stops,
-    runs: size(itemAt(work.resources, r, '82:11').active) !== 0,
+    runs: size(itemAt(work.resources, r, '91:11').active) !== 0,
     promotes: needed.items.some(a4 => a4.task === 'Promote'),
     demotes: needed.items.some(a5 => a5.task === 'Demote'),
   })
@@ -178,74 +178,79 @@ export function doingsOf(work: Work_, r: number): Doings {
 
 /**
  * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
- * notifications. (spec/policy/actions/collectives.mu:90)
+ * notifications. (spec/policy/actions/collectives.mu:99)
  */
-export function ofClone(given2: Work_, r: number): Work_ {
-  const d = doings(given2, r)
-  const start = event(given2, r, 'Start', !d.starts, true)
-  const started = event(start.work, r, 'Running', !d.starts, d.runs || d.starts)
-  const stop = event(started.work, r, 'Stop', !d.stops, true)
-  const stopped = event(stop.work, r, 'Stopped', !d.stops, true)
+export function scheduleClone(given2: Work_, r: number): Work_ {
+  const d = actionSummary(given2, r)
+  const start = ensurePseudoAction(given2, r, 'Start', !d.starts, true)
+  const started = ensurePseudoAction(start.work, r, 'Running', !d.starts, d.runs || d.starts)
+  const stop = ensurePseudoAction(started.work, r, 'Stop', !d.stops, true)
+  const stopped = ensurePseudoAction(stop.work, r, 'Stopped', !d.stops, true)
   let work: Work_ = stopped.work
   const key = started.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '97:3'), { priority: infinity }), '97:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '106:3'), { priority: infinity }), '106:3'),
   })
   const key2 = stopped.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '98:3'), { priority: infinity }), '98:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '107:3'), { priority: infinity }), '107:3'),
   })
   if (!d.restarts) {
     const key3 = stop.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '99:23'), { migratable: true }), '99:23'),
+      actions: replaceAt(
+        work.actions,
+        key3,
+        alter(itemAt(work.actions, key3, '108:23'), { migratable: true }),
+        '108:23',
+      ),
     })
   }
-  const notify = itemAt(work.resources, r, '100:16').notify && itemAt(work.resources, r, '100:45').sort === 'Clone'
+  const notify = itemAt(work.resources, r, '109:16').notify && itemAt(work.resources, r, '109:45').sort === 'Clone'
   if (notify) {
-    work = announced(work, r, 'Start', start.action, started.action)
-    work = announced(work, r, 'Stop', stop.action, stopped.action)
-    work = betweenNotices(work, r, 'Stop', 'Start')
+    work = addNotifyPseudoActions(work, r, 'Start', start.action, started.action)
+    work = addNotifyPseudoActions(work, r, 'Stop', stop.action, stopped.action)
+    work = orderNotifications(work, r, 'Stop', 'Start')
   }
-  return itemAt(work.resources, r, '106:13').promotable ? ofPromotable(work, r, d) : work
+  return itemAt(work.resources, r, '115:13').promotable ? schedulePromotable(work, r, d) : work
 }
 
 /**
  * Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
- * (spec/policy/actions/collectives.mu:110)
+ * (spec/policy/actions/collectives.mu:119)
  */
-export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
-  const promote = event(given2, r, 'Promote', !d.promotes, true)
-  const promoted = event(promote.work, r, 'Promoted', !d.promotes, true)
-  const demote = event(promoted.work, r, 'Demote', !d.demotes, true)
-  const demoted = event(demote.work, r, 'Demoted', !d.demotes, true)
+export function schedulePromotable(given2: Work_, r: number, d: Doings): Work_ {
+  const promote = ensurePseudoAction(given2, r, 'Promote', !d.promotes, true)
+  const promoted = ensurePseudoAction(promote.work, r, 'Promoted', !d.promotes, true)
+  const demote = ensurePseudoAction(promoted.work, r, 'Demote', !d.demotes, true)
+  const demoted = ensurePseudoAction(demote.work, r, 'Demoted', !d.demotes, true)
   let work: Work_ = demoted.work
   const key = promoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '116:3'), { priority: infinity }), '116:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '125:3'), { priority: infinity }), '125:3'),
   })
   const key2 = demoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '117:3'), { priority: infinity }), '117:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '126:3'), { priority: infinity }), '126:3'),
   })
-  for (const i of itemAt(work.resources, r, '118:12').members.items) {
+  for (const i of itemAt(work.resources, r, '127:12').members.items) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '118:40'), { priority: itemAt(work.resources, r, '118:70').priority }),
-        '118:40',
+        alter(itemAt(work.resources, i, '127:40'), { priority: itemAt(work.resources, r, '127:70').priority }),
+        '127:40',
       ),
     })
   }
-  if (!itemAt(work.resources, r, '119:10').notify) {
+  if (!itemAt(work.resources, r, '128:10').notify) {
     return work
   }
-  work = announced(work, r, 'Promote', promote.action, promoted.action)
-  work = announced(work, r, 'Demote', demote.action, demoted.action)
+  work = addNotifyPseudoActions(work, r, 'Promote', promote.action, promoted.action)
+  work = addNotifyPseudoActions(work, r, 'Demote', demote.action, demoted.action)
   for (const before2 of List.of<Task>('Stop', 'Start', 'Demote').items) {
-    work = betweenNotices(work, r, before2, 'Promote')
+    work = orderNotifications(work, r, before2, 'Promote')
   }
-  work = betweenNotices(work, r, 'Demote', 'Start')
-  return betweenNotices(work, r, 'Demote', 'Stop')
+  work = orderNotifications(work, r, 'Demote', 'Start')
+  return orderNotifications(work, r, 'Demote', 'Stop')
 }

@@ -3,10 +3,19 @@
 import { alter, append, drop, given, has, indices, last, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, same, setOf } from '../../../src/core/value.ts'
-import { type Made, fence, latest, order, plain, those, tie, withAction } from '../../policy/actions/actions.ts'
+import {
+  type Made,
+  addOrdering,
+  appendAction,
+  ensureFencing,
+  findActions,
+  latestAction,
+  relate,
+  taskKey,
+} from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { toldOfFencing } from '../../policy/actions/notifications.ts'
-import { type Bond, type End, type Work_, isOnRing, topOf } from '../../policy/state.ts'
+import { notifyAfterFencing } from '../../policy/actions/notifications.ts'
+import { type Bond, type End, type Work_, isClusterNode, topOf } from '../../policy/state.ts'
 import { containerOf, mayFence } from '../../policy/unpack/remotes.ts'
 
 /**
@@ -29,40 +38,40 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
 const Bond$After$OnlyOrder = setOf<Bond>(['After', 'OnlyOrder'])
 
-/** spec/policy/actions/fencing.mu:9 */
+/** spec/policy/actions/fencing.mu:10 */
 export function anyManaged(work: Work_): boolean {
   return work.resources.items.some(r => r.managed)
 }
 
 /**
  * Schedules all fencing and shutdowns. No node is fenced unless some resource is managed.
- * (spec/policy/actions/fencing.mu:12)
+ * (spec/policy/actions/fencing.mu:13)
  */
-export function withFencing(work: Work_): Work_ {
+export function scheduleFencingAndShutdowns(work: Work_): Work_ {
   let work2: Work_ = work
   let fencing: List<number> = List.of<number>()
   let shutdowns: List<number> = List.of<number>()
   let dcAction: number | null = null as number | null
   const managed = anyManaged(work2)
   for (const h of indices(work2.hosts).items) {
-    const node = itemAt(work2.hosts, h, '18:16')
+    const node = itemAt(work2.hosts, h, '19:16')
     const isDc = work2.cib.coordinator === h
     if (node.reach === 'Guest') {
       if (node.renewed && managed && mayFence(work2, h)) {
-        work2 = withGuest(work2, h)
+        work2 = fenceGuest(work2, h)
       }
     } else if (node.unclean && managed && mayFence(work2, h)) {
-      const made = fence(work2, h)
-      work2 = around(made.work, made.action, h)
-      work2 = beforeReconnecting(work2, made.action, h)
-      if (hasHeadStart(work2, h)) {
+      const made = ensureFencing(work2, h)
+      work2 = orderAroundFencing(made.work, made.action, h)
+      work2 = orderBeforeReconnect(work2, made.action, h)
+      if (needsPriorityDelay(work2, h)) {
         const key = made.action
         work2 = alter(work2, {
           actions: replaceAt(
             work2.actions,
             key,
-            alter(itemAt(work2.actions, key, '26:34'), { delay: work2.options.priorityDelay }),
-            '26:34',
+            alter(itemAt(work2.actions, key, '28:9'), { delay: work2.options.priorityDelay }),
+            '28:9',
           ),
         })
       }
@@ -73,7 +82,7 @@ export function withFencing(work: Work_): Work_ {
         matched: {
           if (before2 !== null) {
             if (!work2.options.concurrentFencing) {
-              work2 = tie(work2, before2, made.action, Bond$After)
+              work2 = relate(work2, before2, made.action, Bond$After)
               break matched
             }
           }
@@ -85,7 +94,7 @@ export function withFencing(work: Work_): Work_ {
       }
     } else if (node.online && node.shutdown && node.reach === 'Member') {
       const a = size(work2.actions)
-      work2 = behindStops(withAction(work2, null, plain('Shutdown'), h, false), a, h)
+      work2 = orderStopsBeforeShutdown(appendAction(work2, null, taskKey('Shutdown'), h, false), a, h)
       if (isDc) {
         dcAction = a
       } else {
@@ -95,13 +104,13 @@ export function withFencing(work: Work_): Work_ {
   }
   if (dcAction !== null) {
     const a2 = dcAction
-    if (itemAt(work2.actions, a2, '43:8').task === 'Shutdown') {
+    if (itemAt(work2.actions, a2, '46:8').task === 'Shutdown') {
       for (const b of shutdowns.items) {
-        work2 = tie(work2, b, a2, Bond$After)
+        work2 = relate(work2, b, a2, Bond$After)
       }
     }
     for (const b2 of (work2.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
-      work2 = tie(work2, b2, a2, Bond$After)
+      work2 = relate(work2, b2, a2, Bond$After)
     }
   } else {}
   return work2
@@ -109,16 +118,16 @@ export function withFencing(work: Work_): Work_ {
 
 /**
  * With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
- * (spec/policy/actions/fencing.mu:52)
+ * (spec/policy/actions/fencing.mu:55)
  */
-export function beforeReconnecting(given2: Work_, fencing: number, h: number): Work_ {
-  const c = itemAt(given2.hosts, h, '52:72').connection
+export function orderBeforeReconnect(given2: Work_, fencing: number, h: number): Work_ {
+  const c = itemAt(given2.hosts, h, '55:94').connection
   if (c !== null) {
-    if (itemAt(given2.resources, c, '53:17').pause > 0) {
-      return order(
+    if (itemAt(given2.resources, c, '56:17').pause > 0) {
+      return addOrdering(
         given2,
         Done$({ kind: 'Done', action: fencing }),
-        Any$({ kind: 'Any', resource: c, key: plain('ClearFailures') }),
+        Any$({ kind: 'Any', resource: c, key: taskKey('ClearFailures') }),
         Bond$Implies,
       )
     }
@@ -131,91 +140,93 @@ export function beforeReconnecting(given2: Work_, fencing: number, h: number): W
 /**
  * Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
  * the highest total resource priority. The delay lets `h` win a fencing race.
- * (spec/policy/actions/fencing.mu:59)
+ * (spec/policy/actions/fencing.mu:63)
  */
-export function hasHeadStart(work: Work_, h: number): boolean {
+export function needsPriorityDelay(work: Work_, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
-    !same(itemAt(work.hosts, h, '60:41').cause, Departed$({ kind: 'Departed' })) ||
-    !isOnRing(itemAt(work.hosts, h, '60:95'))) {
+    !same(itemAt(work.hosts, h, '64:41').cause, Departed$({ kind: 'Departed' })) ||
+    !isClusterNode(itemAt(work.hosts, h, '64:100'))) {
     return false
   }
-  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '63:64'))))
-  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '64:18').importance))
-  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '65:53').online))) >
+  const members = new List<number>(indices(work.hosts).items.filter(n => isClusterNode(itemAt(work.hosts, n, '67:69'))))
+  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '68:18').importance))
+  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '69:53').online))) >
     size(members)
   return !majority &&
-    min(weights, '66:27') < max(weights, '66:42') &&
-    itemAt(work.hosts, h, '66:59').importance === max(weights, '66:87')
+    min(weights, '70:27') < max(weights, '70:42') &&
+    itemAt(work.hosts, h, '70:59').importance === max(weights, '70:85')
 }
 
 /**
  * Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
- * node. (spec/policy/actions/fencing.mu:71)
+ * node. (spec/policy/actions/fencing.mu:75)
  */
-export function withGuest(given2: Work_, h: number): Work_ {
+export function fenceGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
-  const stop = latest(given2, c, 'Stop', null)
-  const made = fence(given2, h)
+  const stop = latestAction(given2, c, 'Stop', null)
+  const made = ensureFencing(given2, h)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '76:3'), { pseudo: true }), '76:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '80:3'), { pseudo: true }), '80:3'),
   })
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '77:3'), { runnable: true }), '77:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '81:3'), { runnable: true }), '81:3'),
   })
   const key3 = made.action
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       key3,
-      alter(itemAt(work.actions, key3, '78:3'), {
-        key: alter(itemAt(work.actions, key3, '78:3').key, {
-          moment: latest(given2, c, 'Start', null) === null ? 'off' : 'reboot',
+      alter(itemAt(work.actions, key3, '82:3'), {
+        key: alter(itemAt(work.actions, key3, '82:3').key, {
+          moment: latestAction(given2, c, 'Start', null) === null ? 'off' : 'reboot',
         }),
       }),
-      '78:3',
+      '82:3',
     ),
   })
   if (stop !== null) {
-    const node = itemAt(work.actions, stop, '81:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '82:22').pseudo ? fence(work, node) : Made$({ work, action: stop })
-    work = tie(first2.work, first2.action, made.action, Bond$Implies$Blocks)
+    const node = itemAt(work.actions, stop, '85:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '86:22').pseudo
+      ? ensureFencing(work, node)
+      : Made$({ work, action: stop })
+    work = relate(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
-    const a = latest(work, itemAt(work.hosts, h, '86:23').connection ?? 0, 'Stop', null)
+    const a = latestAction(work, itemAt(work.hosts, h, '90:29').connection ?? 0, 'Stop', null)
     if (a !== null) {
-      work = tie(work, a, made.action, Bond$After)
+      work = relate(work, a, made.action, Bond$After)
     } else {}
   }
-  return around(work, made.action, h)
+  return orderAroundFencing(work, made.action, h)
 }
 
 /**
  * Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
- * unmanaged ones that are not blocked. (spec/policy/actions/fencing.mu:96)
+ * unmanaged ones that are not blocked. (spec/policy/actions/fencing.mu:100)
  */
-export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
+export function orderStopsBeforeShutdown(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of indices(given2.actions).items) {
-    const action = itemAt(given2.actions, a, '99:18')
+    const action = itemAt(given2.actions, a, '103:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' && action.host === h) {
-          const resource = itemAt(work.resources, r, '101:22')
+          const resource = itemAt(work.resources, r, '105:22')
           if (!resource.maintenance &&
-            !itemAt(work.hosts, h, '102:43').maintenance &&
+            !itemAt(work.hosts, h, '106:43').maintenance &&
             (resource.managed || resource.blocked)) {
             work = alter(work, {
               actions: replaceAt(
                 work.actions,
                 a,
-                alter(itemAt(work.actions, a, '103:9'), { optional: false }),
-                '103:9',
+                alter(itemAt(work.actions, a, '107:9'), { optional: false }),
+                '107:9',
               ),
             })
-            work = order(
+            work = addOrdering(
               work,
               Done$({ kind: 'Done', action: a }),
               Done$({ kind: 'Done', action: shutdown }),
@@ -235,13 +246,13 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
 
 /**
  * Orders the actions of all managed primitives relative to the fencing of a node.
- * (spec/policy/actions/fencing.mu:112)
+ * (spec/policy/actions/fencing.mu:116)
  */
-export function around(given2: Work_, fencing: number, h: number): Work_ {
+export function orderAroundFencing(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    if (size(itemAt(work.resources, r, '115:8').members) === 0 && itemAt(work.resources, r, '115:44').managed) {
-      work = stopsAfter(startsAfter(work, r, fencing, h), r, fencing, h)
+    if (size(itemAt(work.resources, r, '119:8').members) === 0 && itemAt(work.resources, r, '119:44').managed) {
+      work = implyStopsByFencing(orderStartsAfterFencing(work, r, fencing, h), r, fencing, h)
     }
   }
   return work
@@ -249,26 +260,26 @@ export function around(given2: Work_, fencing: number, h: number): Work_ {
 
 /**
  * Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
- * allowed on the fenced node and its state there is unknown. (spec/policy/actions/fencing.mu:124)
+ * allowed on the fenced node and its state there is unknown. (spec/policy/actions/fencing.mu:128)
  */
-export function startsAfter(work: Work_, r: number, fencing: number, h: number): Work_ {
+export function orderStartsAfterFencing(work: Work_, r: number, fencing: number, h: number): Work_ {
   let work2: Work_ = work
-  for (const a of itemAt(work2.acts, r, '125:12').items) {
-    const action = itemAt(work2.actions, a, '126:18')
-    const resource = itemAt(work2.resources, r, '127:20')
+  for (const a of itemAt(work2.acts, r, '129:12').items) {
+    const action = itemAt(work2.actions, a, '130:18')
+    const resource = itemAt(work2.resources, r, '131:20')
     const known = has(resource.probed, h) ||
       given(
         resource.parent,
-        it => it !== null ? !resource.unique && has(itemAt(work2.resources, it, '131:51').probed, h) : false,
+        it => it !== null ? !resource.unique && has(itemAt(work2.resources, it, '135:51').probed, h) : false,
       )
     if (action.needs === 'Fencing') {
-      work2 = tie(work2, fencing, a, Bond$After)
+      work2 = relate(work2, fencing, a, Bond$After)
     }
     if (action.needs === 'Quorum' &&
       action.task === 'Start' &&
-      itemAt(resource.scores, h, '135:60') !== null &&
+      itemAt(resource.scores, h, '139:63') !== null &&
       !known) {
-      work2 = tie(work2, fencing, a, Bond$After$Blocks)
+      work2 = relate(work2, fencing, a, Bond$After$Blocks)
     }
   }
   return work2
@@ -276,45 +287,45 @@ export function startsAfter(work: Work_, r: number, fencing: number, h: number):
 
 /**
  * Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
- * (spec/policy/actions/fencing.mu:142)
+ * (spec/policy/actions/fencing.mu:146)
  */
-export function stopsAfter(work: Work_, r: number, fencing: number, h: number): Work_ {
+export function implyStopsByFencing(work: Work_, r: number, fencing: number, h: number): Work_ {
   let work2: Work_ = work
-  const bundled = itemAt(work2.resources, r, '144:17').bundle !== null
-  const waits = itemAt(work2.resources, r, '145:15').needs === 'Fencing' ||
-    itemAt(work2.hosts, h, '145:53').reach === 'Guest'
-  for (const a of those(work2, r, plain('Stop'), h).items) {
+  const bundled = itemAt(work2.resources, r, '148:17').bundle !== null
+  const waits = itemAt(work2.resources, r, '149:15').needs === 'Fencing' ||
+    itemAt(work2.hosts, h, '149:56').reach === 'Guest'
+  for (const a of findActions(work2, r, taskKey('Stop'), h).items) {
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '147:5'), { pseudo: true }), '147:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '151:5'), { pseudo: true }), '151:5'),
     })
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '148:5'), { runnable: true }), '148:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '152:5'), { runnable: true }), '152:5'),
     })
     if (waits) {
       if (!bundled) {
-        work2 = tie(work2, fencing, a, Bond$OnlyOrder)
+        work2 = relate(work2, fencing, a, Bond$OnlyOrder)
       }
-      const parentStop = latest(work2, topOf(work2, r), 'Stop', null)
+      const parentStop = latestAction(work2, topOf(work2, r), 'Stop', null)
       if (parentStop !== null) {
-        work2 = tie(work2, fencing, parentStop, Bond$OnlyOrder)
+        work2 = relate(work2, fencing, parentStop, Bond$OnlyOrder)
       } else {}
     }
-    if (itemAt(work2.resources, r, '155:8').notify) {
-      work2 = toldOfFencing(work2, r, fencing)
+    if (itemAt(work2.resources, r, '159:8').notify) {
+      work2 = notifyAfterFencing(work2, r, fencing)
     }
   }
-  for (const a2 of those(work2, r, plain('Demote'), h).items) {
-    if (!itemAt(work2.hosts, h, '158:12').online ||
-      itemAt(work2.hosts, h, '158:36').unclean ||
-      itemAt(work2.resources, r, '158:61').failed) {
+  for (const a2 of findActions(work2, r, taskKey('Demote'), h).items) {
+    if (!itemAt(work2.hosts, h, '162:12').online ||
+      itemAt(work2.hosts, h, '162:36').unclean ||
+      itemAt(work2.resources, r, '162:61').failed) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '159:7'), { pseudo: true }), '159:7'),
+        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '163:7'), { pseudo: true }), '163:7'),
       })
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '160:7'), { runnable: true }), '160:7'),
+        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '164:7'), { runnable: true }), '164:7'),
       })
       if (waits && !bundled) {
-        work2 = tie(work2, fencing, a2, Bond$After$OnlyOrder)
+        work2 = relate(work2, fencing, a2, Bond$After$OnlyOrder)
       }
     }
   }

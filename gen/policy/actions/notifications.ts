@@ -3,7 +3,7 @@
 import { alter, concat, first, given, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
-import { act, latest, those, tie } from '../../policy/actions/actions.ts'
+import { ensureAction, findActions, latestAction, relate } from '../../policy/actions/actions.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Bond, type Key, type Task, type Work_, stopped, topOf } from '../../policy/state.ts'
 import { cloneIn } from '../../policy/unpack/replicas.ts'
@@ -25,7 +25,7 @@ const Bond$Implies = setOf<Bond>(['Implies'])
  * The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post.
  * (spec/policy/actions/notifications.mu:10)
  */
-export function notice(task: Task, moment: string): Key {
+export function notifyKey(task: Task, moment: string): Key {
   return Key$({ task: moment === 'pre' || moment === 'post' ? 'Notify' : 'Notified', interval: 0, about: task, moment })
 }
 
@@ -33,7 +33,7 @@ export function notice(task: Task, moment: string): Key {
  * The pseudo-action that marks the completion of a task, such as `Running` for `Start`.
  * (spec/policy/actions/notifications.mu:19)
  */
-export function over(task: Task): Task {
+export function completionOf(task: Task): Task {
   if (task === 'Start') return 'Running'
   if (task === 'Stop') return 'Stopped'
   if (task === 'Promote') return 'Promoted'
@@ -45,8 +45,8 @@ export function over(task: Task): Task {
  * Creates a notification pseudo-action, which is optional if the action `trigger` is.
  * (spec/policy/actions/notifications.mu:28)
  */
-export function pseudo(given2: Work_, r: number, key: Key, trigger: number): Work_ {
-  const made = act(given2, r, key, null, itemAt(given2.actions, trigger, '29:39').optional)
+export function addNotifyPseudoAction(given2: Work_, r: number, key: Key, trigger: number): Work_ {
+  const made = ensureAction(given2, r, key, null, itemAt(given2.actions, trigger, '29:48').optional)
   let work: Work_ = made.work
   const key2 = made.action
   work = alter(work, {
@@ -60,51 +60,67 @@ export function pseudo(given2: Work_, r: number, key: Key, trigger: number): Wor
 }
 
 /** spec/policy/actions/notifications.mu:36 */
-export function find(work: Work_, r: number, key: Key): number | null {
-  return first(those(work, r, key, null))
+export function findAction(work: Work_, r: number, key: Key): number | null {
+  return first(findActions(work, r, key, null))
 }
 
 /**
  * Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
  * (spec/policy/actions/notifications.mu:39)
  */
-export function announced(work: Work_, r: number, task: Task, begin: number | null, end: number | null): Work_ {
+export function addNotifyPseudoActions(
+  work: Work_,
+  r: number,
+  task: Task,
+  begin: number | null,
+  end: number | null,
+): Work_ {
   let work2: Work_ = work
   if (begin !== null) {
-    work2 = pseudo(pseudo(work2, r, notice(task, 'pre'), begin), r, notice(task, 'confirmed-pre'), begin)
-    const pre = find(work2, r, notice(task, 'pre')) ?? begin
-    const confirmed = find(work2, r, notice(task, 'confirmed-pre')) ?? begin
-    work2 = tie(tie(work2, pre, confirmed, Bond$After), confirmed, begin, Bond$After)
+    work2 = addNotifyPseudoAction(
+      addNotifyPseudoAction(work2, r, notifyKey(task, 'pre'), begin),
+      r,
+      notifyKey(task, 'confirmed-pre'),
+      begin,
+    )
+    const pre = findAction(work2, r, notifyKey(task, 'pre')) ?? begin
+    const confirmed = findAction(work2, r, notifyKey(task, 'confirmed-pre')) ?? begin
+    work2 = relate(relate(work2, pre, confirmed, Bond$After), confirmed, begin, Bond$After)
   } else {}
   if (end !== null) {
-    const endTask = itemAt(work2.actions, end, '47:19').task
-    work2 = pseudo(pseudo(work2, r, notice(endTask, 'post'), end), r, notice(endTask, 'confirmed-post'), end)
-    const post = find(work2, r, notice(endTask, 'post')) ?? end
-    const confirmed2 = find(work2, r, notice(endTask, 'confirmed-post')) ?? end
+    const endTask = itemAt(work2.actions, end, '52:19').task
+    work2 = addNotifyPseudoAction(
+      addNotifyPseudoAction(work2, r, notifyKey(endTask, 'post'), end),
+      r,
+      notifyKey(endTask, 'confirmed-post'),
+      end,
+    )
+    const post = findAction(work2, r, notifyKey(endTask, 'post')) ?? end
+    const confirmed2 = findAction(work2, r, notifyKey(endTask, 'confirmed-post')) ?? end
     for (const one of List.of<number>(post, confirmed2).items) {
       work2 = alter(work2, {
         actions: replaceAt(
           work2.actions,
           one,
-          alter(itemAt(work2.actions, one, '52:7'), { priority: infinity }),
-          '52:7',
+          alter(itemAt(work2.actions, one, '62:7'), { priority: infinity }),
+          '62:7',
         ),
       })
       work2 = alter(work2, {
         actions: replaceAt(
           work2.actions,
           one,
-          alter(itemAt(work2.actions, one, '53:7'), { runnable: itemAt(work2.actions, end, '53:37').runnable }),
-          '53:7',
+          alter(itemAt(work2.actions, one, '63:7'), { runnable: itemAt(work2.actions, end, '63:37').runnable }),
+          '63:7',
         ),
       })
     }
-    work2 = tie(tie(work2, end, post, Bond$Implies), post, confirmed2, Bond$Implies)
-    const before2 = find(work2, r, notice(task, 'confirmed-pre'))
+    work2 = relate(relate(work2, end, post, Bond$Implies), post, confirmed2, Bond$Implies)
+    const before2 = findAction(work2, r, notifyKey(task, 'confirmed-pre'))
     matched: {
       if (before2 !== null) {
         if (begin !== null) {
-          work2 = tie(work2, before2, post, Bond$After)
+          work2 = relate(work2, before2, post, Bond$After)
           break matched
         }
       }
@@ -118,13 +134,13 @@ export function announced(work: Work_, r: number, task: Task, begin: number | nu
 
 /**
  * Orders the confirmed-post notification of one task before the pre notification of the next.
- * (spec/policy/actions/notifications.mu:63)
+ * (spec/policy/actions/notifications.mu:73)
  */
-export function betweenNotices(work: Work_, r: number, before2: Task, next: Task): Work_ {
-  const a = find(work, r, notice(over(before2), 'confirmed-post'))
+export function orderNotifications(work: Work_, r: number, before2: Task, next: Task): Work_ {
+  const a = findAction(work, r, notifyKey(completionOf(before2), 'confirmed-post'))
   if (a !== null) {
-    const b = find(work, r, notice(next, 'pre'))
-    if (b !== null) return tie(work, a, b, Bond$After)
+    const b = findAction(work, r, notifyKey(next, 'pre'))
+    if (b !== null) return relate(work, a, b, Bond$After)
     return work
   }
   return work
@@ -132,31 +148,31 @@ export function betweenNotices(work: Work_, r: number, before2: Task, next: Task
 
 /**
  * Notifies the clone's instances after fencing has implied the stop of `r`.
- * (spec/policy/actions/notifications.mu:77)
+ * (spec/policy/actions/notifications.mu:87)
  */
-export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ {
-  let work: Work_ = announced(given2, r, 'Stop', null, fencing)
-  for (const one of leaves(work, topOf(work, r)).items) {
-    work = hears(work, r, one, 'Stop', 'Fence')
+export function notifyAfterFencing(given2: Work_, r: number, fencing: number): Work_ {
+  let work: Work_ = addNotifyPseudoActions(given2, r, 'Stop', null, fencing)
+  for (const one of primitivesOf(work, topOf(work, r)).items) {
+    work = notifyInstance(work, r, one, 'Stop', 'Fence')
   }
   return work
 }
 
 /**
  * Schedules the notify actions of the instances of every clone with notify=true.
- * (spec/policy/actions/notifications.mu:86)
+ * (spec/policy/actions/notifications.mu:96)
  */
-export function withNotices(work: Work_): Work_ {
+export function scheduleNotifications(work: Work_): Work_ {
   let work2: Work_ = work
   for (const top of work2.top.items) {
     const r = cloneIn(work2, top) ?? top
-    if (itemAt(work2.resources, r, '89:8').sort === 'Clone' && itemAt(work2.resources, r, '89:44').notify) {
+    if (itemAt(work2.resources, r, '99:8').sort === 'Clone' && itemAt(work2.resources, r, '99:47').notify) {
       for (const task of List.of<Task>('Start', 'Stop').items) {
-        work2 = told(work2, r, task, task, over(task))
+        work2 = notifyClone(work2, r, task, task, completionOf(task))
       }
-      if (itemAt(work2.resources, r, '91:10').promotable) {
+      if (itemAt(work2.resources, r, '103:10').promotable) {
         for (const task2 of List.of<Task>('Promote', 'Demote').items) {
-          work2 = told(work2, r, task2, task2, over(task2))
+          work2 = notifyClone(work2, r, task2, task2, completionOf(task2))
         }
       }
     }
@@ -164,70 +180,70 @@ export function withNotices(work: Work_): Work_ {
   return work2
 }
 
-/** The primitives within a resource. (spec/policy/actions/notifications.mu:99) */
-export function leaves(work: Work_, r: number): List<number> {
+/** The primitives within a resource. (spec/policy/actions/notifications.mu:113) */
+export function primitivesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '100:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '114:6').members) === 0) {
         return List.of<number>(r)
       }
       let all: List<number> = List.of<number>()
-      for (const m of itemAt(work.resources, r, '102:12').members.items) {
-        all = concat(all, leaves(work, m))
+      for (const m of itemAt(work.resources, r, '116:12').members.items) {
+        all = concat(all, primitivesOf(work, m))
       }
       return all
     },
-    '99:1',
+    '113:1',
   )
 }
 
 /**
  * Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable.
- * (spec/policy/actions/notifications.mu:107)
+ * (spec/policy/actions/notifications.mu:121)
  */
-export function doing(work: Work_, r: number, task: Task): boolean {
-  return itemAt(work.acts, r, '107:62').items.some(a => does(work, a, task))
+export function willPerform(work: Work_, r: number, task: Task): boolean {
+  return itemAt(work.acts, r, '122:15').items.some(a => isPerformed(work, a, task))
 }
 
-/** spec/policy/actions/notifications.mu:109 */
-export function does(work: Work_, a: number, task: Task): boolean {
-  const action = itemAt(work.actions, a, '110:16')
+/** spec/policy/actions/notifications.mu:124 */
+export function isPerformed(work: Work_, a: number, task: Task): boolean {
+  const action = itemAt(work.actions, a, '125:16')
   return action.task === task &&
     !action.optional &&
     given(
       action.host,
-      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '116:56').unclean,
+      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '131:56').unclean,
     )
 }
 
 /**
  * Makes the notification pseudo-actions of a clone's `trigger` required or unrunnable if that action is.
- * (spec/policy/actions/notifications.mu:121)
+ * (spec/policy/actions/notifications.mu:136)
  */
-export function asEvent(given2: Work_, clone: number, trigger: Task, about: Task, moment: string): Work_ {
+export function copyTriggerFlags(given2: Work_, clone: number, trigger: Task, about: Task, moment: string): Work_ {
   let work: Work_ = given2
-  const e = latest(given2, clone, trigger, null)
+  const e = latestAction(given2, clone, trigger, null)
   if (e !== null) {
     for (const m of List.of<string>(moment, moment === 'pre' ? 'confirmed-pre' : 'confirmed-post').items) {
-      const a = find(given2, clone, notice(about, m))
+      const a = findAction(given2, clone, notifyKey(about, m))
       if (a !== null) {
-        if (!itemAt(work.actions, e, '126:16').optional) {
+        if (!itemAt(work.actions, e, '141:16').optional) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '126:43'), { optional: false }),
-              '126:43',
+              alter(itemAt(work.actions, a, '141:43'), { optional: false }),
+              '141:43',
             ),
           })
         }
-        if (!itemAt(work.actions, e, '127:16').runnable) {
+        if (!itemAt(work.actions, e, '142:16').runnable) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '127:43'), { runnable: false }),
-              '127:43',
+              alter(itemAt(work.actions, a, '142:43'), { runnable: false }),
+              '142:43',
             ),
           })
         }
@@ -239,30 +255,30 @@ export function asEvent(given2: Work_, clone: number, trigger: Task, about: Task
 
 /**
  * Schedules the notifications of one task of a clone. They are required if any instance performs the task.
- * (spec/policy/actions/notifications.mu:135)
+ * (spec/policy/actions/notifications.mu:150)
  */
-export function told(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
-  let work: Work_ = asEvent(asEvent(given2, clone, task, task, 'pre'), clone, end, end, 'post')
-  const all = leaves(work, clone)
-  const anyInstanceActs = all.items.some(r => doing(work, r, task))
+export function notifyClone(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
+  let work: Work_ = copyTriggerFlags(copyTriggerFlags(given2, clone, task, task, 'pre'), clone, end, end, 'post')
+  const all = primitivesOf(work, clone)
+  const anyInstanceActs = all.items.some(r => willPerform(work, r, task))
   if (anyInstanceActs) {
     for (const key of List.of<Key>(
-      notice(task, 'pre'),
-      notice(task, 'confirmed-pre'),
-      notice(end, 'post'),
-      notice(end, 'confirmed-post'),
+      notifyKey(task, 'pre'),
+      notifyKey(task, 'confirmed-pre'),
+      notifyKey(end, 'post'),
+      notifyKey(end, 'confirmed-post'),
     ).items) {
-      const a = find(work, clone, key)
+      const a = findAction(work, clone, key)
       if (a !== null) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '146:46'), { optional: false }), '146:46'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '161:52'), { optional: false }), '161:52'),
         })
       } else {}
     }
   }
   if (anyInstanceActs || task === 'Stop') {
     for (const r2 of all.items) {
-      work = hears(work, clone, r2, task, end)
+      work = notifyInstance(work, clone, r2, task, end)
     }
   }
   return work
@@ -270,20 +286,20 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
 
 /**
  * Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
- * instance that stops gets no post-stop notification. (spec/policy/actions/notifications.mu:158)
+ * instance that stops gets no post-stop notification. (spec/policy/actions/notifications.mu:173)
  */
-export function hears(work: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
+export function notifyInstance(work: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '159:18')
+  const resource = itemAt(work2.resources, r, '174:18')
   if (resource.role !== stopped && (task === 'Stop' || task === 'Demote')) {
-    const stop = latest(work2, r, 'Stop', null)
-    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '163:18').pseudo : false
-    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '167:18').optional : true
+    const stop = latestAction(work2, r, 'Stop', null)
+    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '178:18').pseudo : false
+    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '182:18').optional : true
     for (const h of resource.active.items) {
-      if (!(stopIsImplied && (itemAt(work2.hosts, h, '171:34').unclean || itemAt(work2.hosts, h, '171:59').renewed))) {
-        work2 = hear(work2, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
+      if (!(stopIsImplied && (itemAt(work2.hosts, h, '186:34').unclean || itemAt(work2.hosts, h, '186:59').renewed))) {
+        work2 = addNotifyAction(work2, clone, r, h, task, notifyKey(task, 'pre'), notifyKey(task, 'confirmed-pre'))
         if (task === 'Demote' || stays) {
-          work2 = hear(work2, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
+          work2 = addNotifyAction(work2, clone, r, h, task, notifyKey(end, 'post'), notifyKey(end, 'confirmed-post'))
         }
       }
     }
@@ -291,20 +307,20 @@ export function hears(work: Work_, clone: number, r: number, task: Task, end: Ta
   if (resource.next === stopped || task === 'Stop' || task === 'Demote') {
     return work2
   }
-  work2 = given(resource.place, it => it === null ? work2 : comes(work2, clone, r, it, task, end))
+  work2 = given(resource.place, it => it === null ? work2 : notifyStartOrPromote(work2, clone, r, it, task, end))
   return work2
 }
 
 /**
  * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
- * (spec/policy/actions/notifications.mu:187)
+ * (spec/policy/actions/notifications.mu:202)
  */
 export function blockedByConnection(work: Work_, r: number, h: number): boolean {
-  const c = itemAt(work.hosts, h, '187:66').connection
+  const c = itemAt(work.hosts, h, '202:76').connection
   if (c !== null) {
-    if (latest(work, r, 'Start', null) !== null) {
-      const a = latest(work, c, 'Start', null)
-      if (a !== null) return !itemAt(work.actions, a, '189:20').runnable
+    if (latestAction(work, r, 'Start', null) !== null) {
+      const a = latestAction(work, c, 'Start', null)
+      if (a !== null) return !itemAt(work.actions, a, '204:20').runnable
       return false
     }
   }
@@ -315,27 +331,27 @@ export function blockedByConnection(work: Work_, r: number, h: number): boolean 
 
 /**
  * Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
- * (spec/policy/actions/notifications.mu:196)
+ * (spec/policy/actions/notifications.mu:211)
  */
-export function comes(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
+export function notifyStartOrPromote(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
   const alreadyStarted: boolean = given(
-    latest(given2, r, 'Start', null),
-    it => it !== null ? itemAt(given2.actions, it, '198:16').optional : true,
+    latestAction(given2, r, 'Start', null),
+    it => it !== null ? itemAt(given2.actions, it, '213:16').optional : true,
   )
   if (blockedByConnection(given2, r, h)) {
     return given2
   }
   const before2 = task !== 'Start' || alreadyStarted
-    ? hear(given2, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
+    ? addNotifyAction(given2, clone, r, h, task, notifyKey(task, 'pre'), notifyKey(task, 'confirmed-pre'))
     : given2
-  return hear(before2, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
+  return addNotifyAction(before2, clone, r, h, task, notifyKey(end, 'post'), notifyKey(end, 'confirmed-post'))
 }
 
 /**
  * Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
- * confirmation of a post notification. (spec/policy/actions/notifications.mu:211)
+ * confirmation of a post notification. (spec/policy/actions/notifications.mu:226)
  */
-export function hear(
+export function addNotifyAction(
   work: Work_,
   clone: number,
   r: number,
@@ -345,22 +361,28 @@ export function hear(
   confirmKey: Key,
 ): Work_ {
   let work2: Work_ = work
-  const a = find(work2, clone, triggerKey) ?? -1
-  const b = find(work2, clone, confirmKey) ?? -1
-  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '214:28').online) {
+  const a = findAction(work2, clone, triggerKey) ?? -1
+  const b = findAction(work2, clone, confirmKey) ?? -1
+  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '237:28').online) {
     return work2
   }
-  if (itemAt(work2.actions, a, '215:6').runnable) {
-    const made = act(work2, r, alter(triggerKey, { about: task }), h, itemAt(work2.actions, a, '216:77').optional)
-    work2 = tie(tie(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
-    if (itemAt(work2.actions, made.action, '218:8').occasion === null) {
+  if (itemAt(work2.actions, a, '238:6').runnable) {
+    const made = ensureAction(
+      work2,
+      r,
+      alter(triggerKey, { about: task }),
+      h,
+      itemAt(work2.actions, a, '239:93').optional,
+    )
+    work2 = relate(relate(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
+    if (itemAt(work2.actions, made.action, '241:8').occasion === null) {
       const key = made.action
       work2 = alter(work2, {
         actions: replaceAt(
           work2.actions,
           key,
-          alter(itemAt(work2.actions, key, '219:7'), { occasion: triggerKey.about }),
-          '219:7',
+          alter(itemAt(work2.actions, key, '242:7'), { occasion: triggerKey.about }),
+          '242:7',
         ),
       })
     }
@@ -370,8 +392,8 @@ export function hear(
         actions: replaceAt(
           work2.actions,
           key2,
-          alter(itemAt(work2.actions, key2, '221:38'), { priority: infinity }),
-          '221:38',
+          alter(itemAt(work2.actions, key2, '244:41'), { priority: infinity }),
+          '244:41',
         ),
       })
     }
@@ -379,9 +401,9 @@ export function hear(
   if (triggerKey.moment !== 'post') {
     return work2
   }
-  for (const m of itemAt(work2.acts, r, '224:12').items) {
-    if (itemAt(work2.actions, m, '225:8').key.interval > 0 && itemAt(work2.actions, m, '225:45').task !== 'Cancel') {
-      work2 = tie(work2, b, m, Bond$After)
+  for (const m of itemAt(work2.acts, r, '247:12').items) {
+    if (itemAt(work2.actions, m, '248:8').key.interval > 0 && itemAt(work2.actions, m, '248:45').task !== 'Cancel') {
+      work2 = relate(work2, b, m, Bond$After)
     }
   }
   return work2

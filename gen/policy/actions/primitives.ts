@@ -3,12 +3,21 @@
 import { alter, concat, given, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker, setOf } from '../../../src/core/value.ts'
-import { act, because, orderTasks, plain, those } from '../../policy/actions/actions.ts'
+import { ensureAction, findActions, orderTasks, setReason, taskKey } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { withRecurring } from '../../policy/actions/recurring.ts'
-import { afterUnfencing, beforeUnfencing } from '../../policy/actions/unfencing.ts'
-import { type Bond, type Work_, current, promoted, started, stopped, unknown_, unpromoted } from '../../policy/state.ts'
-import { type Value, word } from '../../policy/values.ts'
+import { scheduleMonitors } from '../../policy/actions/recurring.ts'
+import { orderAfterUnfencing, orderBeforeUnfencing } from '../../policy/actions/unfencing.ts'
+import {
+  type Bond,
+  type Work_,
+  activeNodeOf,
+  promoted,
+  started,
+  stopped,
+  unknown_,
+  unpromoted,
+} from '../../policy/state.ts'
+import { type Value, textValue } from '../../policy/values.ts'
 
 /**
  * Schedules the actions that take a primitive from its current node and role to its assigned node and next role: demote, stop,
@@ -30,7 +39,7 @@ const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
  * Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
  * (spec/policy/actions/primitives.mu:12)
  */
-export function withMoves(work: Work_, r: number): Work_ {
+export function schedulePrimitive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   if (itemAt(work2.resources, r, '13:6').next === unknown_) {
     work2 = alter(work2, {
@@ -38,15 +47,15 @@ export function withMoves(work: Work_, r: number): Work_ {
         work2.resources,
         r,
         alter(itemAt(work2.resources, r, '14:5'), {
-          next: itemAt(work2.resources, r, '14:34').place === null ? stopped : started,
+          next: itemAt(work2.resources, r, '14:38').place === null ? stopped : started,
         }),
         '14:5',
       ),
     })
   }
-  const currentNode = current(work2, r)
+  const currentNode = activeNodeOf(work2, r)
   for (const h of itemAt(work2.resources, r, '17:12').dangling.items) {
-    const made = act(work2, r, plain('Stop'), h, false)
+    const made = ensureAction(work2, r, taskKey('Stop'), h, false)
     work2 = made.work
     const key = made.action
     work2 = alter(work2, {
@@ -61,7 +70,7 @@ export function withMoves(work: Work_, r: number): Work_ {
   let migrates: boolean = moves && mayMigrate(work2, r, currentNode ?? 0)
   const clean = new List<number>(
     resource.active.items.filter(
-      h2 => itemAt(work2.hosts, h2, '26:49').online && !itemAt(work2.hosts, h2, '26:78').unclean
+      h2 => itemAt(work2.hosts, h2, '29:49').online && !itemAt(work2.hosts, h2, '29:78').unclean
     ),
   )
   const multiplyActive: boolean = (resource.needs === 'Fencing'
@@ -71,7 +80,7 @@ export function withMoves(work: Work_, r: number): Work_ {
   const spared: number | null = (multiplyActive &&
     resource.migration === null &&
     resource.next > stopped &&
-    word(resource.meta, 'multiple-active', '') === 'stop_unexpected'
+    textValue(resource.meta, 'multiple-active', '') === 'stop_unexpected'
     ? resource.place
     : null) as number | null
   const m = resource.migration
@@ -89,26 +98,26 @@ export function withMoves(work: Work_, r: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '45:7'), { migration: null }),
-          '45:7',
+          alter(itemAt(work2.resources, r, '48:7'), { migration: null }),
+          '48:7',
         ),
       })
       break matched
     }
     if (m === null) {
-      if (multiplyActive && word(resource.meta, 'multiple-active', '') !== 'block') {
-        restarts = restarts || again(resource.meta)
+      if (multiplyActive && textValue(resource.meta, 'multiple-active', '') !== 'block') {
+        restarts = restarts || restartsIfMultiplyActive(resource.meta)
       }
       break matched
     }
-    unmatched('37:3')
+    unmatched('40:3')
   }
   if (resource.starting) {
-    const made2 = act(work2, r, plain('Start'), resource.place, true)
+    const made2 = ensureAction(work2, r, taskKey('Start'), resource.place, true)
     work2 = made2.work
     const key2 = made2.action
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, key2, alter(itemAt(work2.actions, key2, '56:5'), { shown: true }), '56:5'),
+      actions: replaceAt(work2.actions, key2, alter(itemAt(work2.actions, key2, '59:5'), { shown: true }), '59:5'),
     })
   }
   if (!moves) {
@@ -117,61 +126,70 @@ export function withMoves(work: Work_, r: number): Work_ {
     } else if (resource.blocked) {
       restarts = true as boolean
     } else if (resource.role > started && currentNode !== null && resource.place !== null) {
-      const made3 = act(work2, r, plain('Start'), resource.place, true)
+      const made3 = ensureAction(work2, r, taskKey('Start'), resource.place, true)
       work2 = made3.work
-      restarts = restarts || !itemAt(work2.actions, made3.action, '66:35').optional
+      restarts = restarts || !itemAt(work2.actions, made3.action, '69:35').optional
     }
   }
   const promotesAgain = !moves && resource.failed && !resource.stops && resource.next === promoted
-  work2 = restarted(work2, r, restarts, promotesAgain, spared)
-  work2 = changed(work2, r)
-  work2 = withRecurring(work2, r)
-  work2 = migrates ? migrate(work2, r, currentNode ?? 0) : work2
+  work2 = scheduleRestart(work2, r, restarts, promotesAgain, spared)
+  work2 = scheduleRoleChange(work2, r)
+  work2 = scheduleMonitors(work2, r)
+  work2 = migrates ? scheduleMigration(work2, r, currentNode ?? 0) : work2
   return work2
 }
 
-/** Whether multiple-active asks for a restart. (spec/policy/actions/primitives.mu:77) */
-export function again(meta: SortedMap<string, Value>): boolean {
-  const policy = word(meta, 'multiple-active', 'stop_start')
+/** Whether multiple-active asks for a restart. (spec/policy/actions/primitives.mu:80) */
+export function restartsIfMultiplyActive(meta: SortedMap<string, Value>): boolean {
+  const policy = textValue(meta, 'multiple-active', 'stop_start')
   return policy === 'stop_start' || policy === 'stop_unexpected'
 }
 
-/** spec/policy/actions/primitives.mu:82 */
+/** spec/policy/actions/primitives.mu:85 */
 export function mayMigrate(work: Work_, r: number, from2: number): boolean {
-  const resource = itemAt(work.resources, r, '83:18')
+  const resource = itemAt(work.resources, r, '86:18')
   return resource.migratable &&
     resource.managed &&
     !resource.failed &&
     !resource.starting &&
-    !itemAt(work.hosts, from2, '89:15').unclean &&
-    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '91:24').unclean : false)
+    !itemAt(work.hosts, from2, '92:15').unclean &&
+    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '94:24').unclean : false)
 }
 
 /**
  * Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
  * orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
- * (spec/policy/actions/primitives.mu:98)
+ * (spec/policy/actions/primitives.mu:101)
  */
-export function restarted(work: Work_, r: number, required: boolean, promotes: boolean, spared: number | null): Work_ {
+export function scheduleRestart(
+  work: Work_,
+  r: number,
+  required: boolean,
+  promotes: boolean,
+  spared: number | null,
+): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '99:18')
+  const resource = itemAt(work2.resources, r, '102:18')
   if (resource.role === promoted) {
-    work2 = demote(work2, r, !required, spared)
+    work2 = scheduleDemote(work2, r, !required, spared)
   }
   if (resource.role > stopped) {
-    work2 = stop(work2, r, !required, spared)
+    work2 = scheduleStop(work2, r, !required, spared)
   }
   if (resource.role > resource.next || resource.role <= stopped || resource.blocked) {
     return work2
   }
-  work2 = start(work2, r, !required)
-  if (resource.role === promoted && itemAt(work2.resources, r, '105:36').next === promoted) {
-    work2 = promote(work2, r, !(required || promotes))
+  work2 = scheduleStart(work2, r, !required)
+  if (resource.role === promoted && itemAt(work2.resources, r, '108:36').next === promoted) {
+    work2 = schedulePromote(work2, r, !(required || promotes))
   }
   if (spared !== null) {
-    for (const a of concat(those(work2, r, plain('Start'), spared), those(work2, r, plain('Promote'), spared)).items) {
+    for (const a of concat(
+      findActions(work2, r, taskKey('Start'), spared),
+      findActions(work2, r, taskKey('Promote'), spared),
+    ).items) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '110:50'), { pseudo: true }), '110:50'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '113:58'), { pseudo: true }), '113:58'),
       })
     }
   }
@@ -180,64 +198,64 @@ export function restarted(work: Work_, r: number, required: boolean, promotes: b
 
 /**
  * Schedules the required actions that lead from the current role to the next.
- * (spec/policy/actions/primitives.mu:115)
+ * (spec/policy/actions/primitives.mu:118)
  */
-export function changed(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '116:18')
+export function scheduleRoleChange(given2: Work_, r: number): Work_ {
+  const resource = itemAt(given2.resources, r, '119:18')
   const from2 = Math.max(stopped, resource.role)
   const next = resource.next
   if (from2 === next) {
     return given2
   }
   if (from2 === stopped) {
-    const up = start(given2, r, false)
-    return itemAt(up.resources, r, '122:15').next === promoted ? promote(up, r, false) : up
+    const up = scheduleStart(given2, r, false)
+    return itemAt(up.resources, r, '125:15').next === promoted ? schedulePromote(up, r, false) : up
   }
   if (from2 === promoted) {
-    const down = demote(given2, r, false, null)
-    return next === unpromoted ? down : stopFor(down, r, next)
+    const down = scheduleDemote(given2, r, false, null)
+    return next === unpromoted ? down : scheduleStopThenStart(down, r, next)
   }
   if (next === promoted) {
-    return promote(given2, r, false)
+    return schedulePromote(given2, r, false)
   }
-  return from2 === started && next === unpromoted ? given2 : stopFor(given2, r, next)
+  return from2 === started && next === unpromoted ? given2 : scheduleStopThenStart(given2, r, next)
 }
 
-/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/actions/primitives.mu:133) */
-export function stopFor(given2: Work_, r: number, next: number): Work_ {
-  const down = stop(given2, r, false, null)
-  return next === started ? start(down, r, false) : down
+/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/actions/primitives.mu:136) */
+export function scheduleStopThenStart(given2: Work_, r: number, next: number): Work_ {
+  const down = scheduleStop(given2, r, false, null)
+  return next === started ? scheduleStart(down, r, false) : down
 }
 
 /**
  * Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
- * (spec/policy/actions/primitives.mu:139)
+ * (spec/policy/actions/primitives.mu:142)
  */
-export function stop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
+export function scheduleStop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '140:18')
+  const resource = itemAt(work2.resources, r, '143:18')
   for (const h of resource.active.items) {
     const arrives: boolean = given(
       resource.migration,
       it => it !== null ? it.target === h && resource.place === h : false,
     )
     if (!arrives && h !== spared) {
-      const made = act(work2, r, plain('Stop'), h, optional && resource.migration === null)
+      const made = ensureAction(work2, r, taskKey('Stop'), h, optional && resource.migration === null)
       work2 = resource.place === null
-        ? because(made, NoNode$({ kind: 'NoNode' }))
-        : spared !== null ? because(made, MultiplyActive$({ kind: 'MultiplyActive' })) : made.work
+        ? setReason(made, NoNode$({ kind: 'NoNode' }))
+        : spared !== null ? setReason(made, MultiplyActive$({ kind: 'MultiplyActive' })) : made.work
       if (!resource.managed) {
         const key = made.action
         work2 = alter(work2, {
           actions: replaceAt(
             work2.actions,
             key,
-            alter(itemAt(work2.actions, key, '152:33'), { runnable: false }),
-            '152:33',
+            alter(itemAt(work2.actions, key, '155:33'), { runnable: false }),
+            '155:33',
           ),
         })
       }
-      work2 = beforeUnfencing(work2, r, made.action, h)
+      work2 = orderBeforeUnfencing(work2, r, made.action, h)
     }
   }
   return work2
@@ -245,26 +263,26 @@ export function stop(work: Work_, r: number, optional: boolean, spared: number |
 
 /**
  * Schedules a start on the assigned node. An unrunnable start is not made required.
- * (spec/policy/actions/primitives.mu:159)
+ * (spec/policy/actions/primitives.mu:162)
  */
-export function start(given2: Work_, r: number, optional: boolean): Work_ {
-  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '160:42').place, true)
-  let work: Work_ = afterUnfencing(made.work, r, made.action, 'Implies')
-  if (itemAt(work.actions, made.action, '162:6').runnable && !optional) {
+export function scheduleStart(given2: Work_, r: number, optional: boolean): Work_ {
+  const made = ensureAction(given2, r, taskKey('Start'), itemAt(given2.resources, r, '163:53').place, true)
+  let work: Work_ = orderAfterUnfencing(made.work, r, made.action, 'Implies')
+  if (itemAt(work.actions, made.action, '165:6').runnable && !optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '163:5'), { optional: false }), '163:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '166:5'), { optional: false }), '166:5'),
     })
   }
   return work
 }
 
-/** spec/policy/actions/primitives.mu:168 */
-export function demote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
+/** spec/policy/actions/primitives.mu:171 */
+export function scheduleDemote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work2: Work_ = work
-  for (const h of itemAt(work2.resources, r, '169:12').active.items) {
+  for (const h of itemAt(work2.resources, r, '172:12').active.items) {
     if (h !== spared) {
-      work2 = act(work2, r, plain('Demote'), h, optional).work
+      work2 = ensureAction(work2, r, taskKey('Demote'), h, optional).work
     }
   }
   return work2
@@ -272,18 +290,18 @@ export function demote(work: Work_, r: number, optional: boolean, spared: number
 
 /**
  * Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
- * (spec/policy/actions/primitives.mu:175)
+ * (spec/policy/actions/primitives.mu:178)
  */
-export function promote(given2: Work_, r: number, optional: boolean): Work_ {
-  const assignedNode = itemAt(given2.resources, r, '176:22').place
-  const starts = assignedNode === null ? List.of<number>() : those(given2, r, plain('Start'), assignedNode)
-  if (starts.items.every(a => itemAt(given2.actions, a, '178:26').runnable)) {
-    return act(given2, r, plain('Promote'), assignedNode, optional).work
+export function schedulePromote(given2: Work_, r: number, optional: boolean): Work_ {
+  const assignedNode = itemAt(given2.resources, r, '179:22').place
+  const starts = assignedNode === null ? List.of<number>() : findActions(given2, r, taskKey('Start'), assignedNode)
+  if (starts.items.every(a => itemAt(given2.actions, a, '181:26').runnable)) {
+    return ensureAction(given2, r, taskKey('Promote'), assignedNode, optional).work
   }
   let work: Work_ = given2
-  for (const a2 of those(work, r, plain('Promote'), assignedNode).items) {
+  for (const a2 of findActions(work, r, taskKey('Promote'), assignedNode).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '182:59'), { runnable: false }), '182:59'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '186:5'), { runnable: false }), '186:5'),
     })
   }
   return work
@@ -291,48 +309,48 @@ export function promote(given2: Work_, r: number, optional: boolean): Work_ {
 
 /**
  * Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
- * (spec/policy/actions/primitives.mu:187)
+ * (spec/policy/actions/primitives.mu:192)
  */
-export function migrate(given2: Work_, r: number, from2: number): Work_ {
-  const assignedNode = itemAt(given2.resources, r, '188:22').place
-  const partial = itemAt(given2.resources, r, '189:17').migration !== null
-  const start2 = act(given2, r, plain('Start'), assignedNode, true)
-  const stop2 = act(start2.work, r, plain('Stop'), from2, true)
-  let work: Work_ = stop2.work
+export function scheduleMigration(given2: Work_, r: number, from2: number): Work_ {
+  const assignedNode = itemAt(given2.resources, r, '193:22').place
+  const partial = itemAt(given2.resources, r, '194:17').migration !== null
+  const start = ensureAction(given2, r, taskKey('Start'), assignedNode, true)
+  const stop = ensureAction(start.work, r, taskKey('Stop'), from2, true)
+  let work: Work_ = stop.work
   if (!partial) {
-    const migrateTo = act(work, r, plain('MigrateTo'), from2, true)
+    const migrateTo = ensureAction(work, r, taskKey('MigrateTo'), from2, true)
     work = migrateTo.work
     const key = migrateTo.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '196:5'), { migratable: true }), '196:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '201:5'), { migratable: true }), '201:5'),
     })
     const key2 = migrateTo.action
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         key2,
-        alter(itemAt(work.actions, key2, '197:5'), { needs: itemAt(work.actions, start2.action, '197:45').needs }),
-        '197:5',
+        alter(itemAt(work.actions, key2, '202:5'), { needs: itemAt(work.actions, start.action, '202:48').needs }),
+        '202:5',
       ),
     })
   }
-  const migrateFrom = act(work, r, plain('MigrateFrom'), assignedNode, true)
+  const migrateFrom = ensureAction(work, r, taskKey('MigrateFrom'), assignedNode, true)
   work = migrateFrom.work
   const key3 = migrateFrom.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '201:3'), { migratable: true }), '201:3'),
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '206:3'), { migratable: true }), '206:3'),
   })
-  const key4 = start2.action
+  const key4 = start.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '202:3'), { migratable: true }), '202:3'),
+    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '207:3'), { migratable: true }), '207:3'),
   })
-  const key5 = stop2.action
+  const key5 = stop.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '203:3'), { migratable: true }), '203:3'),
+    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '208:3'), { migratable: true }), '208:3'),
   })
-  const key6 = start2.action
+  const key6 = start.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '204:3'), { pseudo: true }), '204:3'),
+    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '209:3'), { pseudo: true }), '209:3'),
   })
   if (partial) {
     const key7 = migrateFrom.action
@@ -340,8 +358,8 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
       actions: replaceAt(
         work.actions,
         key7,
-        alter(itemAt(work.actions, key7, '206:5'), { needs: itemAt(work.actions, start2.action, '206:47').needs }),
-        '206:5',
+        alter(itemAt(work.actions, key7, '211:5'), { needs: itemAt(work.actions, start.action, '211:50').needs }),
+        '211:5',
       ),
     })
     work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', Bond$After)

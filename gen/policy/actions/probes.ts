@@ -16,16 +16,16 @@ import {
 } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
-import { act, order, orderTasks, plain, those, tie } from '../../policy/actions/actions.ts'
+import { addOrdering, ensureAction, findActions, orderTasks, relate, taskKey } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { cutOff } from '../../policy/actions/remote-orderings.ts'
-import { afterUnfencing } from '../../policy/actions/unfencing.ts'
+import { isUnrecoverable } from '../../policy/actions/remote-orderings.ts'
+import { orderAfterUnfencing } from '../../policy/actions/unfencing.ts'
 import { connectionTo } from '../../policy/constraints/containers.ts'
-import { type Bond, type End, type Work_, isOnRing, placeOf, stopped, topOf } from '../../policy/state.ts'
-import { containerOf, lost } from '../../policy/unpack/remotes.ts'
+import { type Bond, type End, type Work_, assignedNodeOf, isClusterNode, stopped, topOf } from '../../policy/state.ts'
+import { containerOf, markUnclean } from '../../policy/unpack/remotes.ts'
 import { containers } from '../../policy/unpack/replicas.ts'
-import { perNode } from '../../policy/unpack/resources.ts'
-import { truth } from '../../policy/values.ts'
+import { cloneNodeMax } from '../../policy/unpack/resources.ts'
+import { boolValue } from '../../policy/values.ts'
 
 /**
  * Schedules probes: a one-time monitor on each online node where a resource's state is unknown, ordered before the resource's
@@ -48,7 +48,7 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
  * Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
  * unrecoverable connection is marked for fencing. (spec/policy/actions/probes.mu:16)
  */
-export function withProbes(work: Work_): Work_ {
+export function scheduleProbes(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.probes) {
     return work2
@@ -68,14 +68,16 @@ export function withProbes(work: Work_): Work_ {
     }
   }
   const unprobed = new List<number>(work2.top.items.filter(r2 => !knownEverywhere(work2, r2)))
-  const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, settledOn(work2, r3)] as const))
+  const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, nodesAlreadyProbed(work2, r3)] as const))
   for (const h of indices(work2.hosts).items) {
-    if (!itemAt(work2.hosts, h, '26:12').online && cutOff(work2, h)) {
-      work2 = lost(work2, h, CutOff$({ kind: 'CutOff' }))
+    if (!itemAt(work2.hosts, h, '26:12').online && isUnrecoverable(work2, h)) {
+      work2 = markUnclean(work2, h, CutOff$({ kind: 'CutOff' }))
     }
-    if (itemAt(work2.hosts, h, '27:8').online && !itemAt(work2.hosts, h, '27:37').unclean && !spared(work2, h)) {
+    if (itemAt(work2.hosts, h, '29:8').online &&
+      !itemAt(work2.hosts, h, '29:37').unclean &&
+      !discoveryDisabled(work2, h)) {
       for (const r4 of unprobed.items) {
-        if (!has(valueAt(done2, r4, '29:21'), h)) {
+        if (!has(valueAt(done2, r4, '31:21'), h)) {
           work2 = probe(work2, r4, h)
         }
       }
@@ -86,62 +88,62 @@ export function withProbes(work: Work_): Work_ {
 
 /**
  * The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
- * (spec/policy/actions/probes.mu:36)
+ * (spec/policy/actions/probes.mu:38)
  */
-export function settledOn(work: Work_, r: number): SortedSet<number> {
-  const clone = itemAt(work.resources, r, '37:15')
+export function nodesAlreadyProbed(work: Work_, r: number): SortedSet<number> {
+  const clone = itemAt(work.resources, r, '39:15')
   if (clone.sort !== 'Clone' || clone.unique) {
     return emptySet<number>()
   }
   let nodes: SortedSet<number> = emptySet<number>()
   for (const i of clone.members.items) {
-    if (itemAt(work.resources, i, '41:8').sort !== 'Primitive') {
+    if (itemAt(work.resources, i, '43:8').sort !== 'Primitive') {
       return emptySet<number>()
     }
-    nodes = union(nodes, itemAt(work.resources, i, '42:22').probed)
+    nodes = union(nodes, itemAt(work.resources, i, '44:22').probed)
   }
   return only(nodes, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
 }
 
-/** spec/policy/actions/probes.mu:47 */
+/** spec/policy/actions/probes.mu:49 */
 export function knownEverywhere(work: Work_, r: number): boolean {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '47:54').sort
-      if (it === 'Primitive') return size(itemAt(work.resources, r, '48:21').probed) === size(work.hosts)
-      if (it === 'Group') return itemAt(work.resources, r, '49:24').members.items.every(m => knownEverywhere(work, m))
+      const it = itemAt(work.resources, r, '49:64').sort
+      if (it === 'Primitive') return size(itemAt(work.resources, r, '50:21').probed) === size(work.hosts)
+      if (it === 'Group') return itemAt(work.resources, r, '51:24').members.items.every(m => knownEverywhere(work, m))
       return false
     },
-    '47:1',
+    '49:1',
   )
 }
 
 /**
  * Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
- * enabled. (spec/policy/actions/probes.mu:55)
+ * enabled. (spec/policy/actions/probes.mu:57)
  */
-export function spared(work: Work_, h: number): boolean {
-  const node = itemAt(work.hosts, h, '56:14')
-  return !isOnRing(node) &&
+export function discoveryDisabled(work: Work_, h: number): boolean {
+  const node = itemAt(work.hosts, h, '58:14')
+  return !isClusterNode(node) &&
     (node.reach === 'Guest' || work.options.fencing) &&
-    !truth(node.attributes, 'resource-discovery-enabled', true)
+    !boolValue(node.attributes, 'resource-discovery-enabled', true)
 }
 
-/** Schedules the probes of a resource and its members on one node. (spec/policy/actions/probes.mu:64) */
+/** Schedules the probes of a resource and its members on one node. (spec/policy/actions/probes.mu:66) */
 export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '65:18')
+      const resource = itemAt(given2.resources, r, '67:18')
       if (resource.sort === 'Clone' && resource.exclusive && (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
         let work: Work_ = given2
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '69:5'), {
-              scores: replaceAt(itemAt(work.resources, r, '69:5').scores, h, null, '69:5'),
+            alter(itemAt(work.resources, r, '71:5'), {
+              scores: replaceAt(itemAt(work.resources, r, '71:5').scores, h, null, '71:5'),
             }),
-            '69:5',
+            '71:5',
           ),
         })
         return work
@@ -150,10 +152,10 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
         return probe(given2, anyInstance(given2, r, h), h)
       }
       if (resource.sort === 'Bundle') {
-        return inBundle(given2, r, h)
+        return probeBundle(given2, r, h)
       }
       if (size(resource.members) === 0) {
-        return known(given2, r, h) ? given2 : probeIn(given2, r, h)
+        return needsNoProbe(given2, r, h) ? given2 : probePrimitive(given2, r, h)
       }
       let work2: Work_ = given2
       for (const m of resource.members.items) {
@@ -161,16 +163,16 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       }
       return work2
     },
-    '64:1',
+    '66:1',
   )
 }
 
-/** spec/policy/actions/probes.mu:82 */
-export function inBundle(work: Work_, bundle: number, h: number): Work_ {
+/** spec/policy/actions/probes.mu:86 */
+export function probeBundle(work: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, bundle, '83:12').replicas.items) {
+      for (const p of itemAt(work2.resources, bundle, '87:12').replicas.items) {
         const a = p.address
         if (a !== null) {
           work2 = probe(work2, a, h)
@@ -187,24 +189,24 @@ export function inBundle(work: Work_, bundle: number, h: number): Work_ {
             break matched
           }
         }
-        work2 = apart(probe(work2, p.container, h), bundle, p.container, h)
+        work2 = orderProbeBeforeReplicas(probe(work2, p.container, h), bundle, p.container, h)
         const c = p.connection
         if (c !== null) {
-          work2 = afterContainer(probe(work2, c, h), p.container, c, h)
+          work2 = orderProbeAfterContainer(probe(work2, c, h), p.container, c, h)
         } else {}
       }
       return work2
     },
-    '82:1',
+    '86:1',
   )
 }
 
 /**
  * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
- * (spec/policy/actions/probes.mu:92)
+ * (spec/policy/actions/probes.mu:98)
  */
-export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
-  if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
+export function orderProbeBeforeReplicas(given2: Work_, bundle: number, container: number, h: number): Work_ {
+  if (cloneNodeMax(given2, bundle) > 1 || size(findActions(given2, container, taskKey('Monitor'), h)) === 0) {
     return given2
   }
   let work: Work_ = given2
@@ -218,14 +220,14 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
 
 /**
  * Orders the probe of a replica's connection after the start of its container.
- * (spec/policy/actions/probes.mu:106)
+ * (spec/policy/actions/probes.mu:112)
  */
-export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
+export function orderProbeAfterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
-  for (const a of those(given2, connection, plain('Monitor'), h).items) {
-    work = order(
+  for (const a of findActions(given2, connection, taskKey('Monitor'), h).items) {
+    work = addOrdering(
       work,
-      Any$({ kind: 'Any', resource: container, key: plain('Start') }),
+      Any$({ kind: 'Any', resource: container, key: taskKey('Start') }),
       Done$({ kind: 'Done', action: a }),
       Bond$Unsettled,
     )
@@ -235,39 +237,41 @@ export function afterContainer(given2: Work_, container: number, connection: num
 
 /**
  * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
- * (spec/policy/actions/probes.mu:118)
+ * (spec/policy/actions/probes.mu:126)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = itemAt(work.resources, clone, '119:13').members
+  const all = itemAt(work.resources, clone, '127:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
-  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '121:79')
+  return seen ??
+    first(new List<number>(all.items.filter(i2 => assignedNodeOf(work, i2) === h))) ??
+    itemAt(all, 0, '129:86')
 }
 
-/** spec/policy/actions/probes.mu:124 */
+/** spec/policy/actions/probes.mu:132 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '125:6').members) === 0
-        ? has(itemAt(work.resources, r, '125:48').probed, h)
-        : itemAt(work.resources, r, '126:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '133:6').members) === 0
+        ? has(itemAt(work.resources, r, '133:48').probed, h)
+        : itemAt(work.resources, r, '134:20').members.items.some(m => probedOn(work, m, h))
     },
-    '124:1',
+    '132:1',
   )
 }
 
 /**
  * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
- * (spec/policy/actions/probes.mu:129)
+ * (spec/policy/actions/probes.mu:137)
  */
-export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '130:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '131:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '132:41').exclusive
+export function needsNoProbe(work: Work_, r: number, h: number): boolean {
+  const resource = itemAt(work.resources, r, '138:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '139:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '140:41').exclusive
   const needsClusterNode = resource.device || resource.connects !== null
-  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '134:40'))) {
+  if (needsClusterNode && !isClusterNode(itemAt(work.hosts, h, '142:45'))) {
     return true
   }
-  if (itemAt(work.hosts, h, '135:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '143:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -280,24 +284,26 @@ export function known(work: Work_, r: number, h: number): boolean {
 
 /**
  * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
- * container's probe or stop instead. (spec/policy/actions/probes.mu:143)
+ * container's probe or stop instead. (spec/policy/actions/probes.mu:151)
  */
-export function probeIn(given2: Work_, r: number, h: number): Work_ {
+export function probePrimitive(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
-  if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '146:8').role === stopped
-    ? behindProbe(given2, c, topOf(given2, r))
-    : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
+  if (c === null) return addProbe(given2, r, h)
+  return itemAt(given2.resources, c, '154:8').role === stopped
+    ? orderAfterContainerProbe(given2, c, topOf(given2, r))
+    : guestWillStop(given2, c, h)
+        ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After)
+        : addProbe(given2, r, h)
 }
 
 /**
  * Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
- * (spec/policy/actions/probes.mu:152)
+ * (spec/policy/actions/probes.mu:160)
  */
-export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '152:66').place
+export function orderAfterContainerProbe(work: Work_, container: number, r: number): Work_ {
+  const h = itemAt(work.resources, container, '164:27').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '153:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '165:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
     }
   }
@@ -308,16 +314,16 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
 
 /**
  * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
- * (spec/policy/actions/probes.mu:158)
+ * (spec/policy/actions/probes.mu:170)
  */
-export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '159:19')
+export function guestWillStop(work: Work_, c: number, h: number): boolean {
+  const container = itemAt(work.resources, c, '171:19')
   const moves: boolean = given(
     container.place,
     it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
   )
-  return itemAt(work.hosts, h, '164:10').renewed ||
-    itemAt(work.hosts, h, '164:35').unclean ||
+  return itemAt(work.hosts, h, '176:10').renewed ||
+    itemAt(work.hosts, h, '176:38').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
@@ -325,34 +331,34 @@ export function ends(work: Work_, c: number, h: number): boolean {
 
 /**
  * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
- * unless the resource or clone is already active. (spec/policy/actions/probes.mu:169)
+ * unless the resource or clone is already active. (spec/policy/actions/probes.mu:181)
  */
-export function probeOne(given2: Work_, r: number, h: number): Work_ {
-  const made = act(given2, r, plain('Monitor'), h, false)
-  let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
-  if (itemAt(work.actions, made.action, '172:6').optional) {
+export function addProbe(given2: Work_, r: number, h: number): Work_ {
+  const made = ensureAction(given2, r, taskKey('Monitor'), h, false)
+  let work: Work_ = orderAfterUnfencing(made.work, r, made.action, 'After')
+  if (itemAt(work.actions, made.action, '184:6').optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '172:43'), { optional: false }), '172:43'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '184:43'), { optional: false }), '184:43'),
     })
   }
   const top = topOf(work, r)
-  const toStart: number = itemAt(work.resources, top, '174:20').sort === 'Clone' ? top : r
-  const orderFlags = itemAt(work.actions, made.action, '176:8').runnable ||
-    size(itemAt(work.resources, toStart, '176:46').active) !== 0
+  const toStart: number = itemAt(work.resources, top, '186:20').sort === 'Clone' ? top : r
+  const orderFlags = itemAt(work.actions, made.action, '188:8').runnable ||
+    size(itemAt(work.resources, toStart, '188:46').active) !== 0
     ? Bond$After
     : Bond$After$Blocks
-  work = order(
+  work = addOrdering(
     work,
     Done$({ kind: 'Done', action: made.action }),
-    Any$({ kind: 'Any', resource: toStart, key: plain('Start') }),
+    Any$({ kind: 'Any', resource: toStart, key: taskKey('Start') }),
     orderFlags,
   )
-  if (size(itemAt(work.resources, toStart, '178:6').active) === 0) {
+  if (size(itemAt(work.resources, toStart, '191:6').active) === 0) {
     return work
   }
-  for (const a of those(work, toStart, plain('Reload'), null).items) {
-    work = tie(work, made.action, a, Bond$After)
+  for (const a of findActions(work, toStart, taskKey('Reload'), null).items) {
+    work = relate(work, made.action, a, Bond$After)
   }
   return work
 }

@@ -3,7 +3,7 @@
 import { alter, first, given, indices, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
-import { act, order, plain, recurring, those, tie } from '../../policy/actions/actions.ts'
+import { addOrdering, ensureAction, findActions, monitorKey, relate, taskKey } from '../../policy/actions/actions.ts'
 import type { Operation } from '../../policy/cib.ts'
 import {
   type Bond,
@@ -16,7 +16,7 @@ import {
   unknown_,
   unpromoted,
 } from '../../policy/state.ts'
-import { truth } from '../../policy/values.ts'
+import { boolValue } from '../../policy/values.ts'
 
 /**
  * Schedules and cancels the recurring monitors of a primitive. This implements "Monitoring Resources for Failure" in Pacemaker
@@ -35,14 +35,14 @@ const Bond$Blocks = setOf<Bond>(['Blocks'])
 
 /** spec/policy/actions/recurring.mu:9 */
 export function enabled(o: Operation): boolean {
-  return truth(o.values, 'enabled', true)
+  return boolValue(o.values, 'enabled', true)
 }
 
 /**
  * The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
  * (spec/policy/actions/recurring.mu:12)
  */
-export function configured(work: Work_, r: number): List<Operation> {
+export function configuredMonitors(work: Work_, r: number): List<Operation> {
   const all = new List<Operation>(
     itemAt(work.resources, r, '13:25').operations.items.filter(o => o.name === 'monitor' && o.interval > 0),
   )
@@ -58,7 +58,7 @@ export function configured(work: Work_, r: number): List<Operation> {
  * (spec/policy/actions/recurring.mu:18)
  */
 export function cancelMonitor(given2: Work_, r: number, interval: number, h: number): Work_ {
-  const made = act(given2, r, recurring(interval), h, false)
+  const made = ensureAction(given2, r, monitorKey(interval), h, false)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
@@ -68,34 +68,34 @@ export function cancelMonitor(given2: Work_, r: number, interval: number, h: num
 }
 
 /** The action that `cancelMonitor` created. (spec/policy/actions/recurring.mu:26) */
-export function cancelled(work: Work_, r: number, interval: number, h: number): number {
-  return first(those(work, r, recurring(interval), h)) ?? 0
+export function cancellationOf(work: Work_, r: number, interval: number, h: number): number {
+  return first(findActions(work, r, monitorKey(interval), h)) ?? 0
 }
 
 /**
  * Schedules the monitors of a resource, unless it is blocked or in maintenance.
- * (spec/policy/actions/recurring.mu:29)
+ * (spec/policy/actions/recurring.mu:30)
  */
-export function withRecurring(work: Work_, r: number): Work_ {
+export function scheduleMonitors(work: Work_, r: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '30:18')
+  const resource = itemAt(work2.resources, r, '31:18')
   const inMaintenance: boolean = given(
     resource.place,
-    it => it !== null ? itemAt(work2.hosts, it, '32:16').maintenance : false,
+    it => it !== null ? itemAt(work2.hosts, it, '33:16').maintenance : false,
   )
   if (resource.blocked || resource.maintenance) {
     return work2
   }
   const runs = resource.place !== null && !inMaintenance && (resource.next !== stopped || !resource.managed)
   if (runs && resource.role > resource.next) {
-    work2 = act(work2, r, plain('Start'), resource.place, true).work
+    work2 = ensureAction(work2, r, taskKey('Start'), resource.place, true).work
   }
-  for (const o of configured(work2, r).items) {
+  for (const o of configuredMonitors(work2, r).items) {
     if (runs) {
-      work2 = whileActive(work2, r, o, resource.place ?? 0)
+      work2 = scheduleActiveMonitor(work2, r, o, resource.place ?? 0)
     }
     if (o.role === stopped && resource.unique) {
-      work2 = whileStopped(work2, r, o)
+      work2 = scheduleStoppedMonitors(work2, r, o)
     }
   }
   return work2
@@ -103,44 +103,44 @@ export function withRecurring(work: Work_, r: number): Work_ {
 
 /**
  * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
- * every role but Promoted. One that is already running is optional. (spec/policy/actions/recurring.mu:49)
+ * every role but Promoted. One that is already running is optional. (spec/policy/actions/recurring.mu:51)
  */
-export function whileActive(given2: Work_, r: number, o: Operation, h: number): Work_ {
+export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {
     return given2
   }
-  const started = act(given2, r, plain('Start'), h, true)
+  const started = ensureAction(given2, r, taskKey('Start'), h, true)
   let work: Work_ = started.work
   const start = started.action
-  const known = those(work, r, recurring(o.interval), h)
-  const optional = itemAt(work.actions, start, '55:18').optional &&
+  const known = findActions(work, r, monitorKey(o.interval), h)
+  const optional = itemAt(work.actions, start, '57:18').optional &&
     size(known) !== 0 &&
-    !known.items.some(a => itemAt(work.actions, a, '55:82').anew)
-  const resource = itemAt(work.resources, r, '56:18')
+    !known.items.some(a => itemAt(work.actions, a, '57:82').anew)
+  const resource = itemAt(work.resources, r, '58:18')
   const fits: boolean = (o.role === unknown_ ? resource.next !== promoted : resource.next === o.role) as boolean
   if (!fits) {
-    return optional ? ended(work, r, o, h) : work
+    return optional ? cancelBeforeRoleChange(work, r, o, h) : work
   }
-  const made = act(work, r, recurring(o.interval), h, optional)
+  const made = ensureAction(work, r, monitorKey(o.interval), h, optional)
   work = made.work
-  const node = itemAt(work.hosts, h, '61:14')
-  if (!itemAt(work.actions, start, '62:10').runnable || !node.online || node.unclean) {
+  const node = itemAt(work.hosts, h, '63:14')
+  if (!itemAt(work.actions, start, '64:10').runnable || !node.online || node.unclean) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '63:5'), { runnable: false }), '63:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '65:5'), { runnable: false }), '65:5'),
     })
   }
   if (!resource.managed) {
     return work
   }
-  work = order(
+  work = addOrdering(
     work,
-    Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+    Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
     Done$({ kind: 'Done', action: made.action }),
     Bond$Implies$Blocks,
   )
-  for (const a2 of those(work, r, plain('Reload'), null).items) {
-    work = order(
+  for (const a2 of findActions(work, r, taskKey('Reload'), null).items) {
+    work = addOrdering(
       work,
       Done$({ kind: 'Done', action: a2 }),
       Done$({ kind: 'Done', action: made.action }),
@@ -148,37 +148,37 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
     )
   }
   if (resource.next === promoted) {
-    return order(
+    return addOrdering(
       work,
-      Any$({ kind: 'Any', resource: r, key: plain('Promote') }),
+      Any$({ kind: 'Any', resource: r, key: taskKey('Promote') }),
       Done$({ kind: 'Done', action: made.action }),
       Bond$After$Blocks,
     )
   }
   return resource.role === promoted
-    ? order(
+    ? addOrdering(
         work,
-        Any$({ kind: 'Any', resource: r, key: plain('Demote') }),
+        Any$({ kind: 'Any', resource: r, key: taskKey('Demote') }),
         Done$({ kind: 'Done', action: made.action }),
         Bond$After$Blocks,
       )
     : work
 }
 
-/** Cancels a monitor before the action that changes the role. (spec/policy/actions/recurring.mu:78) */
-export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ {
+/** Cancels a monitor before the action that changes the role. (spec/policy/actions/recurring.mu:92) */
+export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
-  const a = cancelled(work, r, o.interval, h)
-  const resource = itemAt(work.resources, r, '81:18')
+  const a = cancellationOf(work, r, o.interval, h)
+  const resource = itemAt(work.resources, r, '95:18')
   const before2: Task | null = (resource.role === promoted
     ? 'Demote'
     : resource.role !== started && resource.role !== unpromoted
         ? null
         : resource.next === promoted ? 'Promote' : resource.next === stopped ? 'Stop' : null) as Task | null
-  if (before2 !== null) return order(
+  if (before2 !== null) return addOrdering(
     work,
     Done$({ kind: 'Done', action: a }),
-    Any$({ kind: 'Any', resource: r, key: plain(before2) }),
+    Any$({ kind: 'Any', resource: r, key: taskKey(before2) }),
     Bond$Blocks,
   )
   return work
@@ -186,28 +186,28 @@ export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ 
 
 /**
  * Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
- * (spec/policy/actions/recurring.mu:95)
+ * (spec/policy/actions/recurring.mu:109)
  */
-export function whileStopped(work: Work_, r: number, o: Operation): Work_ {
+export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.hosts).items) {
-    const known = those(work2, r, recurring(o.interval), h)
-    if (itemAt(work2.resources, r, '98:8').place === h) {
+    const known = findActions(work2, r, monitorKey(o.interval), h)
+    if (itemAt(work2.resources, r, '112:8').place === h) {
       if (size(known) !== 0) {
         work2 = cancelMonitor(work2, r, o.interval, h)
-        if (itemAt(work2.resources, r, '101:12').next === started ||
-          itemAt(work2.resources, r, '101:49').next === unpromoted) {
-          work2 = order(
+        if (itemAt(work2.resources, r, '115:12').next === started ||
+          itemAt(work2.resources, r, '115:53').next === unpromoted) {
+          work2 = addOrdering(
             work2,
-            Done$({ kind: 'Done', action: cancelled(work2, r, o.interval, h) }),
-            Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+            Done$({ kind: 'Done', action: cancellationOf(work2, r, o.interval, h) }),
+            Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
             Bond$Blocks,
           )
         }
       }
     } else {
-      const made = act(work2, r, recurring(o.interval), h, size(known) !== 0)
-      work2 = behindStop(made.work, r, made.action, h)
+      const made = ensureAction(work2, r, monitorKey(o.interval), h, size(known) !== 0)
+      work2 = orderMonitorAfterStop(made.work, r, made.action, h)
     }
   }
   return work2
@@ -215,35 +215,40 @@ export function whileStopped(work: Work_, r: number, o: Operation): Work_ {
 
 /**
  * Orders a role=Stopped monitor after the probe and the stop on its node.
- * (spec/policy/actions/recurring.mu:113)
+ * (spec/policy/actions/recurring.mu:132)
  */
-export function behindStop(work: Work_, r: number, a: number, h: number): Work_ {
+export function orderMonitorAfterStop(work: Work_, r: number, a: number, h: number): Work_ {
   let work2: Work_ = work
-  const managed = itemAt(work2.resources, r, '114:17').managed
+  const managed = itemAt(work2.resources, r, '133:17').managed
   if (managed) {
-    for (const p of those(work2, r, plain('Monitor'), h).items) {
-      work2 = tie(work2, p, a, Bond$Blocks)
+    for (const p of findActions(work2, r, taskKey('Monitor'), h).items) {
+      work2 = relate(work2, p, a, Bond$Blocks)
     }
   }
-  for (const s of those(work2, r, plain('Stop'), h).items) {
-    const stop = itemAt(work2.actions, s, '119:16')
+  for (const s of findActions(work2, r, taskKey('Stop'), h).items) {
+    const stop = itemAt(work2.actions, s, '140:16')
     if (!stop.optional && !managed) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '120:44'), { optional: true }), '120:44'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '141:44'), { optional: true }), '141:44'),
       })
     }
     if (!stop.runnable) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '121:28'), { runnable: false }), '121:28'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '142:28'), { runnable: false }), '142:28'),
       })
     }
     if (managed) {
-      work2 = order(work2, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
+      work2 = addOrdering(
+        work2,
+        Done$({ kind: 'Done', action: s }),
+        Done$({ kind: 'Done', action: a }),
+        Bond$Implies$Blocks,
+      )
     }
   }
-  if (!itemAt(work2.hosts, h, '124:10').online || itemAt(work2.hosts, h, '124:34').unclean) {
+  if (!itemAt(work2.hosts, h, '147:10').online || itemAt(work2.hosts, h, '147:34').unclean) {
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '124:58'), { runnable: false }), '124:58'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '147:58'), { runnable: false }), '147:58'),
     })
   }
   return work2

@@ -4,10 +4,10 @@ import { alter, emptySet, indices, reverse, size, union } from '../../../src/cor
 import { partialOps } from '../../../src/core/partial.ts'
 import type { EnumShape } from '../../../src/core/shape.ts'
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
-import { order, plain, withAction } from '../../policy/actions/actions.ts'
+import { addOrdering, appendAction, taskKey } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { type Bond, type End, type Work_, current, stopped } from '../../policy/state.ts'
-import { containerOf, lost } from '../../policy/unpack/remotes.ts'
+import { type Bond, type End, type Work_, activeNodeOf, stopped } from '../../policy/state.ts'
+import { containerOf, markUnclean } from '../../policy/unpack/remotes.ts'
 
 /**
  * Orders the actions on remote and guest nodes after the start of the node's connection resource or before its stop, and fences
@@ -48,11 +48,11 @@ const Bond$Implies = setOf<Bond>(['Implies'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** Classifies the connection resource `r` of node `h`. (spec/policy/actions/remote-orderings.mu:13) */
-export function contact(work: Work_, r: number, h: number): Contact {
-  const resource = itemAt(work.resources, r, '14:18')
-  const currentNode = current(work, r)
-  const onUncleanNode: boolean = currentNode !== null ? itemAt(work.hosts, currentNode, '17:16').unclean : false
+/** Classifies the connection resource `r` of node `h`. (spec/policy/actions/remote-orderings.mu:18) */
+export function connectionStateOf(work: Work_, r: number, h: number): Contact {
+  const resource = itemAt(work.resources, r, '19:18')
+  const currentNode = activeNodeOf(work, r)
+  const onUncleanNode: boolean = currentNode !== null ? itemAt(work.hosts, currentNode, '22:16').unclean : false
   if (resource.next === stopped || resource.place === null) {
     if (onUncleanNode) {
       return 'Breaks'
@@ -60,14 +60,14 @@ export function contact(work: Work_, r: number, h: number): Contact {
     if (!resource.failed) {
       return 'Ends'
     }
-    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '24:79').fenced
-    return awaitsReconnect && !itemAt(work.hosts, h, '25:39').shutdown ? 'Comes' : 'Breaks'
+    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '29:95').fenced
+    return awaitsReconnect && !itemAt(work.hosts, h, '30:39').shutdown ? 'Comes' : 'Breaks'
   }
   if (currentNode === null) {
     return 'Comes'
   }
   if (currentNode !== null) {
-    if (onUncleanNode || !itemAt(work.hosts, currentNode, '29:40').online) {
+    if (onUncleanNode || !itemAt(work.hosts, currentNode, '34:40').online) {
       return 'Renews'
     }
   }
@@ -78,33 +78,33 @@ export function contact(work: Work_, r: number, h: number): Contact {
 
 /**
  * Whether `h` is a remote node whose connection is unrecoverable.
- * (spec/policy/actions/remote-orderings.mu:35)
+ * (spec/policy/actions/remote-orderings.mu:40)
  */
-export function cutOff(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '35:45').connection
-  if (r !== null) return itemAt(work.hosts, h, '36:14').reach === 'Remote' && contact(work, r, h) === 'Breaks'
+export function isUnrecoverable(work: Work_, h: number): boolean {
+  const r = itemAt(work.hosts, h, '40:64').connection
+  if (r !== null) return itemAt(work.hosts, h, '41:14').reach === 'Remote' && connectionStateOf(work, r, h) === 'Breaks'
   return false
 }
 
 /**
  * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
- * (spec/policy/actions/remote-orderings.mu:41)
+ * (spec/policy/actions/remote-orderings.mu:46)
  */
-export function withContact(work: Work_): Work_ {
+export function orderRemoteActions(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.hosts.items.some(node => node.connection !== null)) {
     return work2
   }
   for (const a of reverse(indices(work2.actions)).items) {
-    const action = itemAt(work2.actions, a, '44:18')
+    const action = itemAt(work2.actions, a, '49:18')
     const r = action.resource
     matched: {
       if (r !== null) {
-        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '46:54').connects !== null) {
-          work2 = order(
+        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '51:54').connects !== null) {
+          work2 = addOrdering(
             work2,
             Done$({ kind: 'Done', action: a }),
-            Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+            Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
             Bond$After,
           )
           break matched
@@ -114,9 +114,9 @@ export function withContact(work: Work_): Work_ {
         if (!action.pseudo) {
           const h = action.host
           if (h !== null) {
-            const c = itemAt(work2.hosts, h, '53:12').connection
+            const c = itemAt(work2.hosts, h, '58:12').connection
             if (c !== null) {
-              work2 = across(work2, a, r, h, c)
+              work2 = orderRemoteAction(work2, a, r, h, c)
             } else {}
           } else {}
           break matched
@@ -133,33 +133,33 @@ export function withContact(work: Work_): Work_ {
 
 /**
  * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
- * (spec/policy/actions/remote-orderings.mu:61)
+ * (spec/policy/actions/remote-orderings.mu:66)
  */
-export function withMaintenance(work: Work_): Work_ {
+export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.hosts.items.some(node => node.reach !== 'Member' && node.maintenance !== node.maintained)) {
     return work2
   }
   const a = size(work2.actions)
-  work2 = withAction(work2, null, plain('Maintained'), null, false)
+  work2 = appendAction(work2, null, taskKey('Maintained'), null, false)
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '67:3'), { pseudo: true }), '67:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '72:3'), { pseudo: true }), '72:3'),
   })
   return work2
 }
 
 /**
  * Orders action `a` of resource `r` on the remote or guest node `h`.
- * (spec/policy/actions/remote-orderings.mu:71)
+ * (spec/policy/actions/remote-orderings.mu:76)
  */
-export function across(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
+export function orderRemoteAction(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(given2.actions, a, '73:6').task === 'Start') {
-    for (const b of itemAt(given2.acts, r, '75:14').items) {
-      if (itemAt(given2.actions, b, '76:10').task === 'Stop' && itemAt(given2.actions, b, '76:44').host !== h) {
-        work = order(
+  if (itemAt(given2.actions, a, '78:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '80:14').items) {
+      if (itemAt(given2.actions, b, '81:10').task === 'Stop' && itemAt(given2.actions, b, '81:44').host !== h) {
+        work = addOrdering(
           work,
-          Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
+          Any$({ kind: 'Any', resource: connection, key: taskKey('Start') }),
           Done$({ kind: 'Done', action: b }),
           Bond$After,
         )
@@ -167,88 +167,98 @@ export function across(given2: Work_, a: number, r: number, h: number, connectio
     }
   }
   const c = containerOf(work, h)
-  if (c !== null) return inGuest(work, a, connection, c)
-  return onRemote(work, a, h, connection)
+  if (c !== null) return orderOnGuestNode(work, a, connection, c)
+  return orderOnRemoteNode(work, a, h, connection)
 }
 
 /**
  * Orders an action after the start of a connection or container. An unrunnable start blocks it.
- * (spec/policy/actions/remote-orderings.mu:88)
+ * (spec/policy/actions/remote-orderings.mu:93)
  */
-export function behind(work: Work_, connection: number, a: number, orderFlags: SortedSet<Bond>): Work_ {
-  return order(
+export function orderAfterStart(work: Work_, connection: number, a: number, orderFlags: SortedSet<Bond>): Work_ {
+  return addOrdering(
     work,
-    Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
+    Any$({ kind: 'Any', resource: connection, key: taskKey('Start') }),
     Done$({ kind: 'Done', action: a }),
     union(Bond$OnlyOrder$Blocks, orderFlags),
   )
 }
 
-/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:92) */
-export function ahead(work: Work_, a: number, connection: number, orderFlags: SortedSet<Bond>): Work_ {
-  return order(
+/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:102) */
+export function orderBeforeStop(work: Work_, a: number, connection: number, orderFlags: SortedSet<Bond>): Work_ {
+  return addOrdering(
     work,
     Done$({ kind: 'Done', action: a }),
-    Any$({ kind: 'Any', resource: connection, key: plain('Stop') }),
+    Any$({ kind: 'Any', resource: connection, key: taskKey('Stop') }),
     union(Bond$OnlyOrder, orderFlags),
   )
 }
 
 /**
  * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
- * (spec/policy/actions/remote-orderings.mu:96)
+ * (spec/policy/actions/remote-orderings.mu:106)
  */
-export function onRemote(given2: Work_, a: number, h: number, connection: number): Work_ {
-  const action = itemAt(given2.actions, a, '97:16')
-  const state2 = contact(given2, connection, h)
-  const ends = itemAt(given2.resources, connection, '99:14').next === stopped
+export function orderOnRemoteNode(given2: Work_, a: number, h: number, connection: number): Work_ {
+  const action = itemAt(given2.actions, a, '107:16')
+  const state2 = connectionStateOf(given2, connection, h)
+  const ends = itemAt(given2.resources, connection, '109:14').next === stopped
   if (action.key.interval > 0) {
-    return behind(given2, connection, a, Bond$Implies)
+    return orderAfterStart(given2, connection, a, Bond$Implies)
   }
   const it = action.task
-  if (it === 'Start') return behind(given2, connection, a, state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>())
-  if (it === 'Promote') return behind(given2, connection, a, state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>())
+  if (it === 'Start') return orderAfterStart(
+    given2,
+    connection,
+    a,
+    state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>(),
+  )
+  if (it === 'Promote') return orderAfterStart(
+    given2,
+    connection,
+    a,
+    state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>(),
+  )
   if (it === 'Demote') return state2 === 'Renews' || state2 === 'Comes'
-    ? behind(given2, connection, a, emptySet<Bond>())
+    ? orderAfterStart(given2, connection, a, emptySet<Bond>())
     : given2
   return action.task === 'Stop' || action.task === 'MigrateTo' || action.task === 'MigrateFrom'
     ? state2 === 'Breaks'
-        ? lost(given2, h, CutOffActive$({ kind: 'CutOffActive' }))
+        ? markUnclean(given2, h, CutOffActive$({ kind: 'CutOffActive' }))
         : state2 === 'Holds' || ends
-            ? ahead(given2, a, connection, Bond$Implied)
-            : behind(given2, connection, a, emptySet<Bond>())
-    : onceConnected(given2, a, h, connection, state2)
+            ? orderBeforeStop(given2, a, connection, Bond$Implied)
+            : orderAfterStart(given2, connection, a, emptySet<Bond>())
+    : orderOtherAction(given2, a, h, connection, state2)
 }
 
 /**
  * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
- * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:116)
+ * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:126)
  */
-export function onceConnected(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '117:37').task === 'Monitor'
-    ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
+export function orderOtherAction(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '128:35').task === 'Monitor'
+    ? markUnclean(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
-  return current(work, connection) !== null && state2 === 'Ends'
-    ? ahead(work, a, connection, Bond$Blocks)
-    : behind(work, connection, a, emptySet<Bond>())
+  return activeNodeOf(work, connection) !== null && state2 === 'Ends'
+    ? orderBeforeStop(work, a, connection, Bond$Blocks)
+    : orderAfterStart(work, connection, a, emptySet<Bond>())
 }
 
 /**
  * Orders an action on a guest node relative to its connection and container.
- * (spec/policy/actions/remote-orderings.mu:124)
+ * (spec/policy/actions/remote-orderings.mu:138)
  */
-export function inGuest(given2: Work_, a: number, connection: number, container: number): Work_ {
-  const task = itemAt(given2.actions, a, '125:14').task
-  if (itemAt(given2.actions, a, '126:6').key.interval > 0) {
-    return task === 'Monitor' ? behind(given2, connection, a, Bond$Implies) : given2
+export function orderOnGuestNode(given2: Work_, a: number, connection: number, container: number): Work_ {
+  const task = itemAt(given2.actions, a, '139:14').task
+  if (itemAt(given2.actions, a, '140:6').key.interval > 0) {
+    return task === 'Monitor' ? orderAfterStart(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
-    return behind(behind(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
+    return orderAfterStart(orderAfterStart(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
-    return itemAt(given2.resources, container, '134:15').failed
+    return itemAt(given2.resources, container, '148:15').failed
       ? given2
-      : ahead(given2, a, connection, emptySet<Bond>())
+      : orderBeforeStop(given2, a, connection, emptySet<Bond>())
   }
-  return behind(given2, connection, a, emptySet<Bond>())
+  return orderAfterStart(given2, connection, a, emptySet<Bond>())
 }

@@ -3,11 +3,19 @@
 import { alter, indices, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
-import { type Made, because, eventOn, order, plain, tie, withAction } from '../../policy/actions/actions.ts'
+import {
+  type Made,
+  addOrdering,
+  appendAction,
+  findNodeAction,
+  relate,
+  setReason,
+  taskKey,
+} from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
 import type { Bond, End, Key, Work_ } from '../../policy/state.ts'
 import { mayFence } from '../../policy/unpack/remotes.ts'
-import { truth, word } from '../../policy/values.ts'
+import { boolValue, textValue } from '../../policy/values.ts'
 
 /**
  * Unfencing: with fabric fencing, a node's access to storage or the network must be restored before resources are probed or
@@ -28,22 +36,22 @@ const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
 const Bond$ImpliesThere$SameNode = setOf<Bond>(['ImpliesThere', 'SameNode'])
 
 /** The key of an unfencing action: fencing with the action `on`. */
-export const letIn: Key = Key$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
+export const unfencingKey: Key = Key$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
 
 /**
  * Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
  * (spec/policy/actions/unfencing.mu:14)
  */
-export function unfence(work: Work_, h: number): Made {
-  const a = eventOn(work, letIn, h)
+export function ensureUnfencing(work: Work_, h: number): Made {
+  const a = findNodeAction(work, unfencingKey, h)
   if (a !== null) return Made$({ work, action: a })
   return Made$({
-    work: withAction(
+    work: appendAction(
       work,
       null,
-      letIn,
+      unfencingKey,
       h,
-      !(truth(itemAt(work.hosts, h, '23:20').attributes, '#device-changed', false) && mayFence(work, h)),
+      !(boolValue(itemAt(work.hosts, h, '23:24').attributes, '#device-changed', false) && mayFence(work, h)),
     ),
     action: size(work.actions),
   })
@@ -53,13 +61,13 @@ export function unfence(work: Work_, h: number): Made {
  * Requires the unfencing of a node, if it is online, clean and not shutting down.
  * (spec/policy/actions/unfencing.mu:30)
  */
-export function unfenced(given2: Work_, h: number, cause: Cause): Work_ {
+export function requireUnfencing(given2: Work_, h: number, cause: Cause): Work_ {
   const node = itemAt(given2.hosts, h, '31:14')
   if (!given2.options.unfencing || !node.online || node.unclean || node.shutdown) {
     return given2
   }
-  const made = unfence(given2, h)
-  let work: Work_ = because(made, itemAt(made.work.actions, made.action, '36:28').reason ?? cause)
+  const made = ensureUnfencing(given2, h)
+  let work: Work_ = setReason(made, itemAt(made.work.actions, made.action, '36:30').reason ?? cause)
   if (mayFence(work, h)) {
     const key = made.action
     work = alter(work, {
@@ -73,56 +81,56 @@ export function unfenced(given2: Work_, h: number, cause: Cause): Work_ {
  * Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
  * (spec/policy/actions/unfencing.mu:42)
  */
-export function afterUnfencing(given2: Work_, r: number, a: number, orderFlag: Bond): Work_ {
+export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFlag: Bond): Work_ {
   if (!given2.options.unfencing || itemAt(given2.actions, a, '43:37').host === null) {
     return given2
   }
-  if (!itemAt(given2.resources, r, '44:10').device && !itemAt(given2.resources, r, '44:44').needsUnfencing) {
+  if (!itemAt(given2.resources, r, '44:10').device && !itemAt(given2.resources, r, '44:51').needsUnfencing) {
     return given2
   }
   const h = itemAt(given2.actions, a, '45:11').host ?? 0
-  const made = unfence(given2, h)
-  const work = tie(made.work, made.action, a, setOf<Bond>([orderFlag]))
-  return word(itemAt(work.hosts, h, '48:18').attributes, '#node-unfenced', '0') === '0'
-    ? unfenced(work, h, NeededFor$({ kind: 'NeededFor', action: a }))
+  const made = ensureUnfencing(given2, h)
+  const work = relate(made.work, made.action, a, setOf<Bond>([orderFlag]))
+  return textValue(itemAt(work.hosts, h, '49:18').attributes, '#node-unfenced', '0') === '0'
+    ? requireUnfencing(work, h, NeededFor$({ kind: 'NeededFor', action: a }))
     : work
 }
 
 /**
  * Orders a stop before the unfencing of its node, with the flag `ThenImpliesFirst`.
- * (spec/policy/actions/unfencing.mu:52)
+ * (spec/policy/actions/unfencing.mu:54)
  */
-export function beforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {
-  if (!itemAt(work.resources, r, '53:10').needsUnfencing) {
+export function orderBeforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {
+  if (!itemAt(work.resources, r, '55:10').needsUnfencing) {
     return work
   }
-  const made = unfence(work, h)
-  return tie(made.work, stop, made.action, Bond$Implied)
+  const made = ensureUnfencing(work, h)
+  return relate(made.work, stop, made.action, Bond$Implied)
 }
 
 /**
  * Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
- * the resource there. (spec/policy/actions/unfencing.mu:60)
+ * the resource there. (spec/policy/actions/unfencing.mu:62)
  */
-export function aroundUnfencing(given2: Work_, r: number): Work_ {
-  if (!itemAt(given2.resources, r, '61:10').needsUnfencing) {
+export function orderAroundUnfencing(given2: Work_, r: number): Work_ {
+  if (!itemAt(given2.resources, r, '63:10').needsUnfencing) {
     return given2
   }
   let work: Work_ = given2
   for (const h2 of indices(given2.hosts).items.filter(
-    h => itemAt(itemAt(given2.resources, r, '63:51').scores, h, '63:51') !== null
+    h => itemAt(itemAt(given2.resources, r, '65:51').scores, h, '65:51') !== null
   )) {
-    const made = unfence(work, h2)
-    work = order(
+    const made = ensureUnfencing(work, h2)
+    work = addOrdering(
       made.work,
-      Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
+      Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
       Done$({ kind: 'Done', action: made.action }),
       Bond$After$SameNode,
     )
-    work = order(
+    work = addOrdering(
       work,
       Done$({ kind: 'Done', action: made.action }),
-      Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+      Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
       Bond$ImpliesThere$SameNode,
     )
   }

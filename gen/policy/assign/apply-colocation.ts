@@ -4,23 +4,23 @@ import { abs, alter, first, get, given, indices, last, negate, size } from '../.
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
-import { anyBlocked, compatible, instanceAt, put_ } from '../../policy/assign/assignment.ts'
-import { replaced } from '../../policy/assign/node-scores.ts'
-import { like } from '../../policy/constraints/colocations.ts'
+import { anyBlocked, assignTo, compatibleInstance, instanceAt } from '../../policy/assign/assignment.ts'
+import { replaceScores } from '../../policy/assign/node-scores.ts'
+import { sameAttribute } from '../../policy/constraints/colocations.ts'
 import { infinity, onlyOn, plus } from '../../policy/scores.ts'
 import {
   type Pull,
   WorkShape,
   type Work_,
+  assignedNodeOf,
   available,
-  nextOf,
-  placeOf,
+  nextRoleOf,
   promoted,
   unknown_,
   unpromoted,
 } from '../../policy/state.ts'
-import { actor, containers, seat } from '../../policy/unpack/replicas.ts'
-import { colocated, interleaved, perNode } from '../../policy/unpack/resources.ts'
+import { containerNode, containers, roleHolder } from '../../policy/unpack/replicas.ts'
+import { cloneNodeMax, colocated, interleaved } from '../../policy/unpack/resources.ts'
 
 /**
  * Applies a colocation to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
@@ -31,7 +31,7 @@ import { colocated, interleaved, perNode } from '../../policy/unpack/resources.t
 const file = 'spec/policy/assign/apply-colocation.mu'
 const { itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** `delta` is the change in the dependent's promotion priority. (spec/policy/assign/apply-colocation.mu:14) */
+/** `delta` is the change in the dependent's promotion priority. (spec/policy/assign/apply-colocation.mu:15) */
 export type Applied = Rec & { readonly work: Work_; readonly delta: number }
 
 export const AppliedShape: RecordShape = {
@@ -45,19 +45,19 @@ const Applied$ = maker<Applied>('work', 'delta')
 
 /**
  * Applies a colocation according to the variant of the dependent. A colocated group is represented by its first member.
- * (spec/policy/assign/apply-colocation.mu:17)
+ * (spec/policy/assign/apply-colocation.mu:18)
  */
-export function follow(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+export function applyColocation(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, dependent, '18:18')
+      const resource = itemAt(given2.resources, dependent, '19:18')
       if (resource.sort !== 'Group') {
-        return meet(given2, dependent, primary, c)
+        return applyWithPrimary(given2, dependent, primary, c)
       }
       if (!colocated(given2, dependent)) {
         return Applied$({ work: given2, delta: 0 })
       }
-      const first2 = follow(given2, itemAt(resource.members, 0, '21:29'), primary, c)
+      const first2 = applyColocation(given2, itemAt(resource.members, 0, '22:38'), primary, c)
       if (first2.delta === 0) {
         return first2
       }
@@ -66,121 +66,125 @@ export function follow(given2: Work_, dependent: number, primary: number, c: Pul
         resources: replaceAt(
           work.resources,
           dependent,
-          alter(itemAt(work.resources, dependent, '24:3'), {
-            priority: plus(first2.delta, itemAt(work.resources, dependent, '24:59').priority),
+          alter(itemAt(work.resources, dependent, '25:3'), {
+            priority: plus(first2.delta, itemAt(work.resources, dependent, '25:59').priority),
           }),
-          '24:3',
+          '25:3',
         ),
       })
       return Applied$({ work, delta: first2.delta })
     },
-    '17:1',
+    '18:1',
   )
 }
 
 /**
  * Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
  * INFINITY, so that all members must be able to run, and otherwise by its first.
- * (spec/policy/assign/apply-colocation.mu:30)
+ * (spec/policy/assign/apply-colocation.mu:31)
  */
-export function meet(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+export function applyWithPrimary(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
     () => {
-      const other = itemAt(given2.resources, primary, '31:15')
+      const other = itemAt(given2.resources, primary, '32:15')
       if (!other.assigned) {
         return Applied$({ work: given2, delta: 0 })
       }
       const it = other.sort
-      if (it === 'Primitive') return meetOne(given2, dependent, primary, c)
+      if (it === 'Primitive') return applyWithPrimitive(given2, dependent, primary, c)
       if (it === 'Group') return colocated(given2, primary)
-        ? meet(
+        ? applyWithPrimary(
             given2,
             dependent,
-            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '37:101'),
+            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '41:75'),
             c,
           )
         : Applied$({ work: given2, delta: 0 })
-      if (it === 'Clone') return meetClone(given2, dependent, primary, c)
-      return meetBundle(given2, dependent, primary, c)
+      if (it === 'Clone') return applyWithClone(given2, dependent, primary, c)
+      return applyWithBundle(given2, dependent, primary, c)
     },
-    '30:1',
+    '31:1',
   )
 }
 
-/** Applies a colocation with a primitive, if the roles match. (spec/policy/assign/apply-colocation.mu:45) */
-export function meetOne(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, dependent, '46:18')
-  const own = itemAt(given2.resources, actor(given2, dependent), '47:13')
+/** Applies a colocation with a primitive, if the roles match. (spec/policy/assign/apply-colocation.mu:51) */
+export function applyWithPrimitive(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+  const resource = itemAt(given2.resources, dependent, '52:18')
+  const own = itemAt(given2.resources, roleHolder(given2, dependent), '53:13')
   const byRole = c.dependentRole >= unpromoted && own.promotable && own.parent !== null
   if (byRole && own.assigned) {
-    return promotes(given2, dependent, primary, c)
+    return applyToPriority(given2, dependent, primary, c)
   }
   const fits = (c.dependentRole === unknown_ || c.dependentRole === own.next) &&
-    (c.primaryRole === unknown_ || c.primaryRole === itemAt(given2.resources, actor(given2, primary), '52:57').next)
+    (c.primaryRole === unknown_ ||
+      c.primaryRole === itemAt(given2.resources, roleHolder(given2, primary), '58:57').next)
   if (resource.assigned || !fits) {
     return Applied$({ work: given2, delta: 0 })
   }
-  return Applied$({ work: places(given2, dependent, itemAt(given2.resources, primary, '54:49').place, c), delta: 0 })
+  return Applied$({
+    work: applyToNodeScores(given2, dependent, itemAt(given2.resources, primary, '60:69').place, c),
+    delta: 0,
+  })
 }
 
 /**
  * Updates the dependent's scores for a primary that is assigned to `primaryNode`. An optional colocation is skipped if it would
- * leave no allowed node. (spec/policy/assign/apply-colocation.mu:59)
+ * leave no allowed node. (spec/policy/assign/apply-colocation.mu:65)
  */
-export function places(given2: Work_, r: number, primaryNode: number | null, c: Pull): Work_ {
+export function applyToNodeScores(given2: Work_, r: number, primaryNode: number | null, c: Pull): Work_ {
   if (primaryNode === null && c.score < 0) {
     return given2
   }
-  const before2 = itemAt(given2.resources, r, '61:16').scores
+  const before2 = itemAt(given2.resources, r, '67:16').scores
   const after = new List<number | null>(
     indices(before2).items.map(
-      h => given(itemAt(before2, h, '63:11'), it => it === null ? null : beside(given2, it, h, primaryNode, c))
+      h => given(itemAt(before2, h, '69:11'), it => it === null ? null : colocatedScore(given2, it, h, primaryNode, c))
     ),
   )
   if (abs(c.score) < infinity &&
     !indices(after).items.some(
-      h2 => available(itemAt(given2.hosts, h2, '69:68')) && (itemAt(after, h2, '69:88') ?? -1) >= 0
+      h2 => available(itemAt(given2.hosts, h2, '75:68')) && (itemAt(after, h2, '75:88') ?? -1) >= 0
     )) {
     return given2
   }
-  return replaced(given2, r, after, c.name)
+  return replaceScores(given2, r, after, c.name)
 }
 
 /**
  * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
- * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:77)
+ * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:83)
  */
-export function beside(work: Work_, score: number, h: number, primaryNode: number | null, c: Pull): number {
+export function colocatedScore(work: Work_, score: number, h: number, primaryNode: number | null, c: Pull): number {
   if (primaryNode === null) return plus(negate(c.score), score)
   return h === primaryNode && c.attribute === '#uname' ||
     c.attribute !== '#uname' &&
-      like(itemAt(work.hosts, h, '80:79'), itemAt(work.hosts, primaryNode, '80:94'), c.attribute)
+      sameAttribute(itemAt(work.hosts, h, '93:52'), itemAt(work.hosts, primaryNode, '93:67'), c.attribute)
     ? c.score < infinity ? plus(c.score, score) : score
     : c.score >= infinity ? negate(infinity) : score
 }
 
 /**
  * Applies a colocation to the promotion priority of an assigned instance.
- * (spec/policy/assign/apply-colocation.mu:87)
+ * (spec/policy/assign/apply-colocation.mu:100)
  */
-export function promotes(given2: Work_, r: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, r, '88:18')
-  const other = itemAt(given2.resources, primary, '89:15')
+export function applyToPriority(given2: Work_, r: number, primary: number, c: Pull): Applied {
+  const resource = itemAt(given2.resources, r, '101:18')
+  const other = itemAt(given2.resources, primary, '102:15')
   const wrongRole = other.place !== null &&
     c.primaryRole !== unknown_ &&
-    c.primaryRole !== itemAt(given2.resources, actor(given2, primary), '91:75').next
+    c.primaryRole !== itemAt(given2.resources, roleHolder(given2, primary), '106:28').next
   if (resource.place === null || wrongRole) {
     return Applied$({ work: given2, delta: 0 })
   }
-  const there = seat(given2, resource.place) ?? -1
+  const there = containerNode(given2, resource.place) ?? -1
   const colocatedHere: boolean = given(
-    seat(given2, other.place),
+    containerNode(given2, other.place),
     it =>
       it !== null
         ? it === there ||
             c.attribute !== '#uname' &&
               there >= 0 &&
-              like(itemAt(given2.hosts, it, '96:69'), itemAt(given2.hosts, there, '96:85'), c.attribute)
+              sameAttribute(itemAt(given2.hosts, it, '112:69'), itemAt(given2.hosts, there, '112:85'), c.attribute)
         : false,
   )
   const delta: number = colocatedHere
@@ -191,8 +195,8 @@ export function promotes(given2: Work_, r: number, primary: number, c: Pull): Ap
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '104:3'), { priority: plus(delta, resource.priority) }),
-      '104:3',
+      alter(itemAt(work.resources, r, '120:3'), { priority: plus(delta, resource.priority) }),
+      '120:3',
     ),
   })
   return Applied$({ work, delta })
@@ -200,159 +204,159 @@ export function promotes(given2: Work_, r: number, primary: number, c: Pull): Ap
 
 /**
  * Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
- * (spec/policy/assign/apply-colocation.mu:109)
+ * (spec/policy/assign/apply-colocation.mu:125)
  */
-export function meetClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
+export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '110:18')
-      if (itemAt(given2.resources, clone, '111:6').promotable && c.primaryRole !== unknown_) {
+      const resource = itemAt(given2.resources, r, '126:18')
+      if (itemAt(given2.resources, clone, '127:6').promotable && c.primaryRole !== unknown_) {
         if (!resource.assigned) {
-          return Applied$({ work: besideRole(given2, r, clone, c), delta: 0 })
+          return Applied$({ work: applyRoleToNodeScores(given2, r, clone, c), delta: 0 })
         }
         if (c.dependentRole === promoted) {
-          return promotesWith(given2, r, clone, c)
+          return applyRoleToPriority(given2, r, clone, c)
         }
       }
       if (interleaves(given2, c)) {
-        const i = compatible(given2, r, clone, unknown_, false)
-        if (i !== null) return follow(given2, r, i, c)
-        return Applied$({ work: c.score >= infinity ? put_(given2, r, null, true, true) : given2, delta: 0 })
+        const i = compatibleInstance(given2, r, clone, unknown_, false)
+        if (i !== null) return applyColocation(given2, r, i, c)
+        return Applied$({ work: c.score >= infinity ? assignTo(given2, r, null, true, true) : given2, delta: 0 })
       }
       if (c.score >= infinity) {
         const primaryNodes = setOf<number | null>(
-          itemAt(given2.resources, clone, '122:53').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
-            i2 => placeOf(given2, i2)
+          itemAt(given2.resources, clone, '143:16').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
+            i2 => assignedNodeOf(given2, i2)
           ),
         )
-        return Applied$({ work: onlyNear(given2, r, primaryNodes, c), delta: 0 })
+        return Applied$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
       }
       let all: Applied = Applied$({ work: given2, delta: 0 })
-      for (const i3 of itemAt(given2.resources, clone, '126:12').members.items) {
-        const one = meet(all.work, r, i3, c)
+      for (const i3 of itemAt(given2.resources, clone, '149:12').members.items) {
+        const one = applyWithPrimary(all.work, r, i3, c)
         all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
       }
       return all
     },
-    '109:1',
+    '125:1',
   )
 }
 
 /**
  * Applies a colocation with a bundle, which is located where its containers are.
- * (spec/policy/assign/apply-colocation.mu:134)
+ * (spec/policy/assign/apply-colocation.mu:157)
  */
-export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
+export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
   return nested(
     () => {
-      const dependent = itemAt(given2.resources, c.dependent, '135:19').sort
+      const dependent = itemAt(given2.resources, c.dependent, '158:19').sort
       if (dependent === 'Clone' || dependent === 'Bundle') {
-        const i = compatible(given2, r, bundle, unknown_, false)
-        if (i !== null) return follow(given2, r, i, c)
-        return Applied$({ work: c.score >= infinity ? put_(given2, r, null, true, true) : given2, delta: 0 })
+        const i = compatibleInstance(given2, r, bundle, unknown_, false)
+        if (i !== null) return applyColocation(given2, r, i, c)
+        return Applied$({ work: c.score >= infinity ? assignTo(given2, r, null, true, true) : given2, delta: 0 })
       }
       if (c.score < infinity) {
         let all: Applied = Applied$({ work: given2, delta: 0 })
         for (const i2 of containers(given2, bundle).items) {
-          const one = meet(all.work, r, i2, c)
+          const one = applyWithPrimary(all.work, r, i2, c)
           all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
         }
         return all
       }
       const primaryNodes = setOf<number | null>(
         containers(given2, bundle).items.filter(
-          i3 => !itemAt(given2.resources, i3, '153:15').blocked &&
-            (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '154:41').next === promoted)
-        ).map(i3 => itemAt(given2.resources, i3, '151:5').place),
+          i3 => !itemAt(given2.resources, i3, '177:15').blocked &&
+            (c.primaryRole !== promoted || itemAt(given2.resources, roleHolder(given2, i3), '178:41').next === promoted)
+        ).map(i3 => itemAt(given2.resources, i3, '175:5').place),
       )
-      return Applied$({ work: onlyNear(given2, r, primaryNodes, c), delta: 0 })
+      return Applied$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
     },
-    '134:1',
+    '157:1',
   )
 }
 
-/** Bans a resource from all nodes except `primaryNodes`. (spec/policy/assign/apply-colocation.mu:160) */
-export function onlyNear(work: Work_, r: number, primaryNodes: SortedSet<number | null>, c: Pull): Work_ {
-  return replaced(work, r, onlyOn(itemAt(work.resources, r, '161:28').scores, primaryNodes), c.name)
+/** Bans a resource from all nodes except `primaryNodes`. (spec/policy/assign/apply-colocation.mu:184) */
+export function restrictToNodes(work: Work_, r: number, primaryNodes: SortedSet<number | null>, c: Pull): Work_ {
+  return replaceScores(work, r, onlyOn(itemAt(work.resources, r, '185:33').scores, primaryNodes), c.name)
 }
 
 /**
  * Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
- * (spec/policy/assign/apply-colocation.mu:164)
+ * (spec/policy/assign/apply-colocation.mu:188)
  */
 export function interleaves(work: Work_, c: Pull): boolean {
-  return (itemAt(work.resources, c.dependent, '165:4').sort === 'Clone' ||
-    itemAt(work.resources, c.dependent, '165:49').sort === 'Bundle') &&
+  return (itemAt(work.resources, c.dependent, '189:4').sort === 'Clone' ||
+    itemAt(work.resources, c.dependent, '189:52').sort === 'Bundle') &&
     interleaved(work, c.dependent) &&
-    perNode(work, c.dependent) === perNode(work, c.primary)
+    cloneNodeMax(work, c.dependent) === cloneNodeMax(work, c.primary)
 }
 
 /**
  * Updates the scores of an unassigned dependent from the instances that will have the primary's role.
- * (spec/policy/assign/apply-colocation.mu:170)
+ * (spec/policy/assign/apply-colocation.mu:194)
  */
-export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Work_ {
+export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c: Pull): Work_ {
   const instances = new List<number>(
-    itemAt(given2.resources, clone, '173:14').members.items.filter(
-      i => placeOf(given2, i) !== null && nextOf(given2, i) === c.primaryRole
+    itemAt(given2.resources, clone, '197:14').members.items.filter(
+      i => assignedNodeOf(given2, i) !== null && nextRoleOf(given2, i) === c.primaryRole
     ),
   )
-  let scores: List<number | null> = itemAt(given2.resources, r, '176:16').scores
+  let scores: List<number | null> = itemAt(given2.resources, r, '200:16').scores
   if (c.score < infinity) {
     for (const i2 of instances.items) {
-      const p = placeOf(given2, i2)
+      const p = assignedNodeOf(given2, i2)
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(scores, h, '181:15'),
+            itemAt(scores, h, '205:15'),
             it =>
               it !== null && (p === h ||
                 c.attribute !== '#uname' &&
-                  like(itemAt(given2.hosts, h, '183:49'), itemAt(given2.hosts, p ?? 0, '183:65'), c.attribute))
+                  sameAttribute(itemAt(given2.hosts, h, '207:58'), itemAt(given2.hosts, p ?? 0, '207:74'), c.attribute))
                 ? plus(it, c.score)
-                : itemAt(scores, h, '185:16'),
+                : itemAt(scores, h, '209:16'),
           )
         ),
       )
     }
   } else if (c.dependentRole !== promoted || c.primaryRole !== promoted) {
     const primaryNodes = mapOf<number, number>(
-      instances.items.map(i3 => [placeOf(given2, i3) ?? -1, scoreThere(given2, i3)] as const),
+      instances.items.map(i3 => [assignedNodeOf(given2, i3) ?? -1, scoreOnAssignedNode(given2, i3)] as const),
     )
     scores = new List<number | null>(
       indices(scores).items.map(
         h2 => given(
-          itemAt(scores, h2, '193:13'),
+          itemAt(scores, h2, '217:13'),
           it2 =>
             it2 === null ? null : given(get(primaryNodes, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
         )
       ),
     )
   }
-  return replaced(given2, r, scores, c.name)
+  return replaceScores(given2, r, scores, c.name)
 }
 
 /**
  * The score of an instance, or of its first member, on its assigned node.
- * (spec/policy/assign/apply-colocation.mu:210)
+ * (spec/policy/assign/apply-colocation.mu:234)
  */
-export function scoreThere(work: Work_, i: number): number {
+export function scoreOnAssignedNode(work: Work_, i: number): number {
   let r: number = i
-  for (let turn = 0; size(itemAt(work.resources, r, '212:9').members) !== 0; turn++) {
-    round(turn, 10, '212:3')
-    r = itemAt(itemAt(work.resources, r, '212:57').members, 0, '212:57')
+  for (let turn = 0; size(itemAt(work.resources, r, '236:9').members) !== 0; turn++) {
+    round(turn, 10, '236:3')
+    r = itemAt(itemAt(work.resources, r, '236:57').members, 0, '236:57')
   }
-  const h = itemAt(work.resources, r, '213:16').place
-  if (h !== null) return itemAt(itemAt(work.resources, r, '214:16').scores, h, '214:16') ?? 0
+  const h = itemAt(work.resources, r, '237:16').place
+  if (h !== null) return itemAt(itemAt(work.resources, r, '238:16').scores, h, '238:16') ?? 0
   return 0
 }
 
 /**
  * Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
- * prevents its promotion. (spec/policy/assign/apply-colocation.mu:221)
+ * prevents its promotion. (spec/policy/assign/apply-colocation.mu:245)
  */
-export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): Applied {
-  const other = partner(given2, r, clone, c.primaryRole, c.attribute)
+export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: Pull): Applied {
+  const other = partnerInstance(given2, r, clone, c.primaryRole, c.attribute)
   if (other === null && c.score < infinity) {
     return Applied$({ work: given2, delta: 0 })
   }
@@ -362,10 +366,10 @@ export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): 
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '226:3'), {
-        priority: other === null ? delta : plus(itemAt(work.resources, r, '226:71').priority, delta),
+      alter(itemAt(work.resources, r, '250:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '250:71').priority, delta),
       }),
-      '226:3',
+      '250:3',
     ),
   })
   return Applied$({ work, delta })
@@ -373,16 +377,16 @@ export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): 
 
 /**
  * The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
- * (spec/policy/assign/apply-colocation.mu:231)
+ * (spec/policy/assign/apply-colocation.mu:255)
  */
-export function partner(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
-  const p = placeOf(work, r)
+export function partnerInstance(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
+  const p = assignedNodeOf(work, r)
   if (p !== null) {
     if (attribute !== '#uname') {
       return first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => like(itemAt(work.hosts, h, '237:20'), itemAt(work.hosts, p, '237:35'), attribute) &&
+            h => sameAttribute(itemAt(work.hosts, h, '267:29'), itemAt(work.hosts, p, '267:44'), attribute) &&
               instanceAt(work, clone, h, role, false) !== null
           ).map(h => instanceAt(work, clone, h, role, false) ?? r),
         ),
@@ -390,6 +394,6 @@ export function partner(work: Work_, r: number, clone: number, role: number, att
     }
   }
   {
-    return compatible(work, r, clone, role, false)
+    return compatibleInstance(work, r, clone, role, false)
   }
 }

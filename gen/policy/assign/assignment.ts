@@ -19,8 +19,17 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet } from '../../../src/core/value.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Host, type Work_, available, nextOf, placeOf, roleOf, stopped, unknown_ } from '../../policy/state.ts'
-import { instancesIn, seat } from '../../policy/unpack/replicas.ts'
+import {
+  type Host,
+  type Work_,
+  assignedNodeOf,
+  available,
+  nextRoleOf,
+  roleOf,
+  stopped,
+  unknown_,
+} from '../../policy/state.ts'
+import { containerNode, instancesIn } from '../../policy/unpack/replicas.ts'
 
 /**
  * Records and undoes the assignment of a resource to a node, with its use of capacity. It also finds the clone instance that
@@ -35,26 +44,34 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
  * have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
  * (spec/policy/assign/assignment.mu:10)
  */
-export function put_(work: Work_, r: number, node: number | null, forced: boolean, stopIfUnassigned: boolean): Work_ {
+export function assignTo(
+  work: Work_,
+  r: number,
+  node: number | null,
+  forced: boolean,
+  stopIfUnassigned: boolean,
+): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       if (size(itemAt(work2.resources, r, '11:6').members) !== 0) {
         for (const m of itemAt(work2.resources, r, '12:14').members.items) {
-          work2 = put_(work2, m, node, forced, stopIfUnassigned)
+          work2 = assignTo(work2, m, node, forced, stopIfUnassigned)
         }
         return work2
       }
       const fits: boolean = node !== null
         ? forced ||
             (available(itemAt(work2.hosts, node, '17:28')) || itemAt(work2.hosts, node, '17:46').reach === 'Guest') &&
-              (itemAt(itemAt(work2.resources, r, '17:80').scores, node, '17:80') ?? -1) >= 0
+              (itemAt(itemAt(work2.resources, r, '17:79').scores, node, '17:79') ?? -1) >= 0
         : true
-      work2 = taken(work2, r)
+      work2 = unassign(work2, r)
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '21:3'), { assigned: true }), '21:3'),
       })
-      work2 = node !== null && fits ? loaded(work2, r, node) : stopIfUnassigned ? ending(work2, r) : work2
+      work2 = node !== null && fits
+        ? recordAssignment(work2, r, node)
+        : stopIfUnassigned ? stopUnassigned(work2, r) : work2
       return work2
     },
     '10:1',
@@ -65,7 +82,7 @@ export function put_(work: Work_, r: number, node: number | null, forced: boolea
  * Records an assignment, and subtracts the resource's utilization from the node's capacity.
  * (spec/policy/assign/assignment.mu:29)
  */
-export function loaded(work: Work_, r: number, h: number): Work_ {
+export function recordAssignment(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:3'), { place: h }), '30:3'),
@@ -74,7 +91,7 @@ export function loaded(work: Work_, r: number, h: number): Work_ {
     hosts: replaceAt(
       work2.hosts,
       h,
-      alter(itemAt(work2.hosts, h, '31:3'), { load: int(itemAt(work2.hosts, h, '31:25').load + 1, '31:25') }),
+      alter(itemAt(work2.hosts, h, '31:3'), { load: int(itemAt(work2.hosts, h, '31:34').load + 1, '31:34') }),
       '31:3',
     ),
   })
@@ -88,7 +105,7 @@ export function loaded(work: Work_, r: number, h: number): Work_ {
             itemAt(work2.hosts, h, '33:5').free,
             attribute,
             given(
-              get(itemAt(work2.hosts, h, '33:48').free, attribute),
+              get(itemAt(work2.hosts, h, '33:52').free, attribute),
               it => it !== null ? int(it - amount, '34:21') : 0,
             ),
           ),
@@ -104,7 +121,7 @@ export function loaded(work: Work_, r: number, h: number): Work_ {
  * Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable.
  * (spec/policy/assign/assignment.mu:41)
  */
-export function ending(work: Work_, r: number): Work_ {
+export function stopUnassigned(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { next: stopped }), '42:3'),
@@ -125,12 +142,12 @@ export function ending(work: Work_, r: number): Work_ {
 }
 
 /** Undoes the assignment of a resource and its members. (spec/policy/assign/assignment.mu:54) */
-export function taken(work: Work_, r: number): Work_ {
+export function unassign(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       for (const m of itemAt(work2.resources, r, '55:12').members.items) {
-        work2 = taken(work2, m)
+        work2 = unassign(work2, m)
       }
       const h = itemAt(work2.resources, r, '56:6').place
       if (h !== null) {
@@ -138,7 +155,7 @@ export function taken(work: Work_, r: number): Work_ {
           hosts: replaceAt(
             work2.hosts,
             h,
-            alter(itemAt(work2.hosts, h, '57:5'), { load: int(itemAt(work2.hosts, h, '57:27').load - 1, '57:27') }),
+            alter(itemAt(work2.hosts, h, '57:5'), { load: int(itemAt(work2.hosts, h, '57:36').load - 1, '57:36') }),
             '57:5',
           ),
         })
@@ -151,7 +168,7 @@ export function taken(work: Work_, r: number): Work_ {
                 free: put(
                   itemAt(work2.hosts, h, '59:7').free,
                   attribute,
-                  int((get(itemAt(work2.hosts, h, '59:45').free, attribute) ?? 0) + amount, '59:40'),
+                  int((get(itemAt(work2.hosts, h, '59:49').free, attribute) ?? 0) + amount, '59:44'),
                 ),
               }),
               '59:7',
@@ -191,50 +208,56 @@ export function anyBlocked(work: Work_, r: number): boolean {
  * The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
  * (spec/policy/assign/assignment.mu:72)
  */
-export function wholePlace(work: Work_, r: number, useCurrent: boolean): number | null {
-  return useCurrent ? placeNow(work, r) : placeOf(work, r)
+export function singleNodeOf(work: Work_, r: number, useCurrent: boolean): number | null {
+  return useCurrent ? singleActiveNode(work, r) : assignedNodeOf(work, r)
 }
 
-/** spec/policy/assign/assignment.mu:74 */
-export function placeNow(work: Work_, r: number): number | null {
+/** spec/policy/assign/assignment.mu:75 */
+export function singleActiveNode(work: Work_, r: number): number | null {
   const all = activeOn(work, r)
   return size(all) === 1 ? first(all) : null
 }
 
-/** spec/policy/assign/assignment.mu:79 */
+/** spec/policy/assign/assignment.mu:80 */
 export function activeOn(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      let all: SortedSet<number> = size(itemAt(work.resources, r, '80:26').members) === 0
-        ? toSet(itemAt(work.resources, r, '80:69').active)
+      let all: SortedSet<number> = size(itemAt(work.resources, r, '81:26').members) === 0
+        ? toSet(itemAt(work.resources, r, '81:69').active)
         : emptySet<number>()
-      for (const m of itemAt(work.resources, r, '81:12').members.items) {
+      for (const m of itemAt(work.resources, r, '82:12').members.items) {
         all = union(all, activeOn(work, m))
       }
       return all
     },
-    '79:1',
+    '80:1',
   )
 }
 
 /**
  * The instance of a clone or bundle that shares a node with `r`. If `r` has no single node, its allowed nodes are tried, best
  * first. `useCurrent` selects current nodes and roles instead of assigned ones.
- * (spec/policy/assign/assignment.mu:87)
+ * (spec/policy/assign/assignment.mu:88)
  */
-export function compatible(work: Work_, r: number, clone: number, role: number, useCurrent: boolean): number | null {
-  const isBundle = itemAt(work.resources, clone, '89:18').sort === 'Bundle'
+export function compatibleInstance(
+  work: Work_,
+  r: number,
+  clone: number,
+  role: number,
+  useCurrent: boolean,
+): number | null {
+  const isBundle = itemAt(work.resources, clone, '90:18').sort === 'Bundle'
   const sharedNode: number | null = (isBundle
-    ? seat(work, wholePlace(work, r, useCurrent))
-    : wholePlace(work, r, useCurrent)) as number | null
+    ? containerNode(work, singleNodeOf(work, r, useCurrent))
+    : singleNodeOf(work, r, useCurrent)) as number | null
   if (sharedNode !== null) {
     return instanceAt(work, clone, sharedNode ?? 0, role, useCurrent)
   }
-  const scores = itemAt(work.resources, r, '92:16').scores
+  const scores = itemAt(work.resources, r, '94:16').scores
   let found: number | null = null as number | null
-  for (const h of ranked(work, scores).items) {
+  for (const h of rankedNodes(work, scores).items) {
     if (found === null) {
-      found = instanceAt(work, clone, (isBundle ? seat(work, h) : null) ?? h, role, useCurrent)
+      found = instanceAt(work, clone, (isBundle ? containerNode(work, h) : null) ?? h, role, useCurrent)
     }
   }
   return found
@@ -242,29 +265,29 @@ export function compatible(work: Work_, r: number, clone: number, role: number, 
 
 /**
  * The first unblocked instance on node `h` that has the role; `unknown` matches any role.
- * (spec/policy/assign/assignment.mu:103)
+ * (spec/policy/assign/assignment.mu:105)
  */
 export function instanceAt(work: Work_, clone: number, h: number, role: number, useCurrent: boolean): number | null {
   return first(
     new List<number>(
       instancesIn(work, clone).items.filter(
-        i => (role === unknown_ || role === (useCurrent ? roleOf(work, i) : nextOf(work, i))) &&
+        i => (role === unknown_ || role === (useCurrent ? roleOf(work, i) : nextRoleOf(work, i))) &&
           !anyBlocked(work, i) &&
-          wholePlace(work, i, useCurrent) === h
+          singleNodeOf(work, i, useCurrent) === h
       ),
     ),
   )
 }
 
-/** The allowed nodes, best first. (spec/policy/assign/assignment.mu:115) */
-export function ranked(work: Work_, scores: List<number | null>): List<number> {
+/** The allowed nodes, best first. (spec/policy/assign/assignment.mu:117) */
+export function rankedNodes(work: Work_, scores: List<number | null>): List<number> {
   return new List<number>(
     sortBy(
-      indices(scores).items.filter(h => itemAt(scores, h, '119:11') !== null),
+      indices(scores).items.filter(h => itemAt(scores, h, '121:11') !== null),
       h => [
-        available(itemAt(work.hosts, h, '120:21')) ? negate(itemAt(scores, h, '120:43') ?? 0) : infinity,
-        crowd(work, h),
-        itemAt(work.hosts, h, '120:90').name,
+        available(itemAt(work.hosts, h, '122:21')) ? negate(itemAt(scores, h, '122:43') ?? 0) : infinity,
+        loadKey(work, h),
+        itemAt(work.hosts, h, '122:92').name,
       ],
     ),
   )
@@ -272,28 +295,28 @@ export function ranked(work: Work_, scores: List<number | null>): List<number> {
 
 /**
  * The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
- * (spec/policy/assign/assignment.mu:124)
+ * (spec/policy/assign/assignment.mu:126)
  */
-export function crowd(work: Work_, h: number): List<number> {
+export function loadKey(work: Work_, h: number): List<number> {
   const it = work.options.placement
   if (it === 'Minimal') return List.of<number>()
   if (it === 'Balanced') return List.of<number>(
-    size(new List<Host>(work.hosts.items.filter(o => roomier(o, itemAt(work.hosts, h, '126:61'))))),
-    itemAt(work.hosts, h, '126:79').load,
+    size(new List<Host>(work.hosts.items.filter(o => hasMoreCapacity(o, itemAt(work.hosts, h, '128:69'))))),
+    itemAt(work.hosts, h, '128:87').load,
   )
-  return List.of<number>(itemAt(work.hosts, h, '127:9').load)
+  return List.of<number>(itemAt(work.hosts, h, '129:9').load)
 }
 
 /**
  * Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
- * (spec/policy/assign/assignment.mu:131)
+ * (spec/policy/assign/assignment.mu:133)
  */
-export function roomier(one: Host, other: Host): boolean {
+export function hasMoreCapacity(one: Host, other: Host): boolean {
   let more: number = 0
   for (const attribute of union(keysOf(one.free), keysOf(other.free)).items) {
     const a = get(one.free, attribute) ?? 0
     const b = get(other.free, attribute) ?? 0
-    more = a > b ? int(more + 1, '136:27') : a < b ? int(more - 1, '136:55') : more
+    more = a > b ? int(more + 1, '138:27') : a < b ? int(more - 1, '138:55') : more
   }
   return more > 0
 }

@@ -22,9 +22,9 @@ const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
  * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
  * assigned node. (spec/policy/assign/node-scores.mu:9)
  */
-export function prefer(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
+export function addScore(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
   let work2: Work_ = work
-  work2 = preferAll(work2, r, node, amount, because)
+  work2 = addScoreRecursively(work2, r, node, amount, because)
   if (node === null && amount <= negate(infinity)) {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '11:45'), { place: null }), '11:45'),
@@ -34,15 +34,21 @@ export function prefer(work: Work_, r: number, node: number | null, amount: numb
 }
 
 /** spec/policy/assign/node-scores.mu:14 */
-export function preferAll(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
+export function addScoreRecursively(
+  work: Work_,
+  r: number,
+  node: number | null,
+  amount: number,
+  because: string,
+): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       for (const m of itemAt(work2.resources, r, '15:12').members.items) {
-        work2 = preferAll(work2, m, node, amount, because)
+        work2 = addScoreRecursively(work2, m, node, amount, because)
       }
       for (const h of (node === null ? indices(work2.hosts) : List.of<number>(node ?? 0)).items) {
-        work2 = preferOne(work2, r, h, amount, because)
+        work2 = addNodeScore(work2, r, h, amount, because)
       }
       return work2
     },
@@ -54,7 +60,7 @@ export function preferAll(work: Work_, r: number, node: number | null, amount: n
  * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
  * or a cluster node that is offline or shutting down. (spec/policy/assign/node-scores.mu:23)
  */
-export function preferOne(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
+export function addNodeScore(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
   let work2: Work_ = work
   const before2 = itemAt(itemAt(work2.resources, r, '24:16').scores, h, '24:16')
   const node = itemAt(work2.hosts, h, '25:14')
@@ -85,14 +91,14 @@ export function preferOne(work: Work_, r: number, h: number, amount: number, bec
   return work2
 }
 
-/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/assign/node-scores.mu:38) */
-export function forbid(work: Work_, r: number, because: string): Work_ {
-  return replaced(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
+/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/assign/node-scores.mu:41) */
+export function banEverywhere(work: Work_, r: number, because: string): Work_ {
+  return replaceScores(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
-/** Replaces all scores of a resource. (spec/policy/assign/node-scores.mu:41) */
-export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
-  const old = itemAt(given2.resources, r, '42:13').scores
+/** Replaces all scores of a resource. (spec/policy/assign/node-scores.mu:45) */
+export function replaceScores(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
+  const old = itemAt(given2.resources, r, '46:13').scores
   if (same(old, scores)) {
     return given2
   }
@@ -100,12 +106,12 @@ export function replaced(given2: Work_, r: number, scores: List<number | null>, 
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '45:3'), { scores }), '45:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '49:3'), { scores }), '49:3'),
   })
   return work
 }
 
-/** All logged contributions to a resource's scores, in order. (spec/policy/assign/node-scores.mu:50) */
+/** All logged contributions to a resource's scores, in order. (spec/policy/assign/node-scores.mu:54) */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
   for (const change of work.shifts.items) {
@@ -123,11 +129,11 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
           all = concat(
             all,
             new List<Reason>(
-              indices(old).items.filter(h => itemAt(old, h, '60:19') !== itemAt(scores, h, '60:29')).map(
+              indices(old).items.filter(h => itemAt(old, h, '64:19') !== itemAt(scores, h, '64:29')).map(
                 h => Reason$({
                   resource: r,
                   host: h,
-                  score: gain(itemAt(old, h, '58:54') ?? 0, itemAt(scores, h, '58:67') ?? 0),
+                  score: scoreDelta(itemAt(old, h, '62:65') ?? 0, itemAt(scores, h, '62:78') ?? 0),
                   because,
                 })
               ),
@@ -145,7 +151,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
   return all
 }
 
-/** The contribution that changed a score from `old` to `score`. (spec/policy/assign/node-scores.mu:69) */
-export function gain(old: number, score: number): number {
-  return abs(score) >= infinity ? score : int(score - old, '69:80')
+/** The contribution that changed a score from `old` to `score`. (spec/policy/assign/node-scores.mu:73) */
+export function scoreDelta(old: number, score: number): number {
+  return abs(score) >= infinity ? score : int(score - old, '73:86')
 }

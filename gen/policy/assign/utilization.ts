@@ -17,9 +17,9 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
-import { roomier } from '../../policy/assign/assignment.ts'
-import { prefer } from '../../policy/assign/node-scores.ts'
-import { followersOf, wishesOf } from '../../policy/constraints/colocations.ts'
+import { hasMoreCapacity } from '../../policy/assign/assignment.ts'
+import { addScore } from '../../policy/assign/node-scores.ts'
+import { thisWithColocations, withThisColocations } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Pull, WorkShape, type Work_, available, unknown_ } from '../../policy/state.ts'
 import { containers } from '../../policy/unpack/replicas.ts'
@@ -52,7 +52,7 @@ const Room$ = maker<Room>('work', 'host')
  * Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
  * from those that cannot hold it alone. (spec/policy/assign/utilization.mu:17)
  */
-export function withRoom(given2: Work_, r: number): Room {
+export function banInsufficientCapacity(given2: Work_, r: number): Room {
   if (given2.options.placement === 'ByScore') {
     return Room$({ work: given2, host: null })
   }
@@ -62,13 +62,13 @@ export function withRoom(given2: Work_, r: number): Room {
       h => available(itemAt(given2.hosts, h, '20:65')) && (itemAt(scores, h, '20:85') ?? -1) >= 0
     ),
   )
-  const combined = needs(given2, chained(given2, r, r, emptySet<number>()))
-  const anyFits = usable.items.some(h2 => enough(itemAt(given2.hosts, h2, '22:44').free, combined))
+  const combined = totalUtilization(given2, colocatedResources(given2, r, r, emptySet<number>()))
+  const anyFits = usable.items.some(h2 => hasCapacity(itemAt(given2.hosts, h2, '22:49').free, combined))
   const wanted = anyFits ? combined : itemAt(given2.resources, r, '23:46').uses
   let work: Work_ = given2
   for (const h3 of usable.items) {
-    if (!enough(itemAt(given2.hosts, h3, '26:19').free, wanted)) {
-      work = prefer(work, r, h3, negate(infinity), 'there is no room for it')
+    if (!hasCapacity(itemAt(given2.hosts, h3, '26:24').free, wanted)) {
+      work = addScore(work, r, h3, negate(infinity), 'there is no room for it')
     }
   }
   if (anyFits) {
@@ -79,7 +79,9 @@ export function withRoom(given2: Work_, r: number): Room {
     host: first(
       new List<number>(
         usable.items.filter(
-          h4 => !usable.items.some(o => roomier(itemAt(given2.hosts, o, '33:66'), itemAt(given2.hosts, h4, '33:82')))
+          h4 => !usable.items.some(
+            o => hasMoreCapacity(itemAt(given2.hosts, o, '33:74'), itemAt(given2.hosts, h4, '33:90'))
+          )
         ),
       ),
     ),
@@ -87,7 +89,7 @@ export function withRoom(given2: Work_, r: number): Room {
 }
 
 /** spec/policy/assign/utilization.mu:37 */
-export function enough(free: SortedMap<string, number>, wanted: SortedMap<string, number>): boolean {
+export function hasCapacity(free: SortedMap<string, number>, wanted: SortedMap<string, number>): boolean {
   return pairs(wanted).every(([attribute, amount]) => amount <= (get(free, attribute) ?? 0))
 }
 
@@ -95,31 +97,31 @@ export function enough(free: SortedMap<string, number>, wanted: SortedMap<string
  * The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
  * (spec/policy/assign/utilization.mu:41)
  */
-export function chained(work: Work_, r: number, origin: number, seen: SortedSet<number>): SortedSet<number> {
+export function colocatedResources(work: Work_, r: number, origin: number, seen: SortedSet<number>): SortedSet<number> {
   return nested(
     () => {
       if (has(seen, r)) {
         return seen
       }
       let all: SortedSet<number> = union(seen, setOf<number>([r]))
-      if (whole(work, r)) {
+      if (runsOnOneNode(work, r)) {
         for (const m of itemAt(work.resources, r, '45:14').members.items) {
-          all = chained(work, m, origin, all)
+          all = colocatedResources(work, m, origin, all)
         }
         return all
       }
-      for (const i of wishesOf(work, r).items) {
+      for (const i of thisWithColocations(work, r).items) {
         const c = itemAt(work.colocations, i, '49:13')
-        if (c.primary !== origin && binds(work, c)) {
-          all = chained(work, c.primary, origin, all)
+        if (c.primary !== origin && isBinding(work, c)) {
+          all = colocatedResources(work, c.primary, origin, all)
         }
       }
-      for (const i2 of followersOf(work, r).items) {
-        const c2 = itemAt(work.colocations, i2, '53:13')
-        const anyInstance = itemAt(work.resources, r, '55:23').sort === 'Clone' &&
-          itemAt(work.resources, c2.dependent, '55:59').sort !== 'Clone'
-        if (c2.dependent !== origin && !anyInstance && binds(work, c2)) {
-          all = chained(work, c2.dependent, origin, all)
+      for (const i2 of withThisColocations(work, r).items) {
+        const c2 = itemAt(work.colocations, i2, '55:13')
+        const anyInstance = itemAt(work.resources, r, '57:23').sort === 'Clone' &&
+          itemAt(work.resources, c2.dependent, '57:62').sort !== 'Clone'
+        if (c2.dependent !== origin && !anyInstance && isBinding(work, c2)) {
+          all = colocatedResources(work, c2.dependent, origin, all)
         }
       }
       return all
@@ -128,36 +130,36 @@ export function chained(work: Work_, r: number, origin: number, seen: SortedSet<
   )
 }
 
-/** Whether `r` is a group whose members run on one node. (spec/policy/assign/utilization.mu:64) */
-export function whole(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '65:3').sort === 'Group' &&
-    (colocated(work, r) || itemAt(work.resources, r, '65:62').parent !== null)
+/** Whether `r` is a group whose members run on one node. (spec/policy/assign/utilization.mu:66) */
+export function runsOnOneNode(work: Work_, r: number): boolean {
+  return itemAt(work.resources, r, '67:3').sort === 'Group' &&
+    (colocated(work, r) || itemAt(work.resources, r, '67:65').parent !== null)
 }
 
 /**
  * Whether a colocation is mandatory and applies to the next roles of both resources.
- * (spec/policy/assign/utilization.mu:68)
+ * (spec/policy/assign/utilization.mu:70)
  */
-export function binds(work: Work_, c: Pull): boolean {
+export function isBinding(work: Work_, c: Pull): boolean {
   return c.score >= infinity &&
-    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '70:59').next) &&
-    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '71:55').next)
+    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '72:59').next) &&
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '73:55').next)
 }
 
-/** The total utilization of those resources that are not yet assigned. (spec/policy/assign/utilization.mu:74) */
-export function needs(work: Work_, all: SortedSet<number>): SortedMap<string, number> {
+/** The total utilization of those resources that are not yet assigned. (spec/policy/assign/utilization.mu:76) */
+export function totalUtilization(work: Work_, all: SortedSet<number>): SortedMap<string, number> {
   let sum2: SortedMap<string, number> = emptyMap<string, number>()
   for (const r of all.items) {
-    sum2 = plusNeeds(work, r, all, sum2)
+    sum2 = addUtilization(work, r, all, sum2)
   }
   return sum2
 }
 
 /**
  * Adds the utilization of one resource. A clone or bundle counts as one instance, and members that are in `all` are not counted
- * twice. (spec/policy/assign/utilization.mu:82)
+ * twice. (spec/policy/assign/utilization.mu:84)
  */
-export function plusNeeds(
+export function addUtilization(
   work: Work_,
   r: number,
   all: SortedSet<number>,
@@ -165,7 +167,7 @@ export function plusNeeds(
 ): SortedMap<string, number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '83:18')
+      const resource = itemAt(work.resources, r, '85:18')
       if (resource.assigned) {
         return before2
       }
@@ -173,39 +175,39 @@ export function plusNeeds(
       const it = resource.sort
       if (it === 'Primitive') {
         for (const [attribute, amount] of pairs(resource.uses)) {
-          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '89:27'))
+          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '91:27'))
         }
       } else if (it === 'Group') {
-        for (const m of (whole(work, r) ? resource.members : take(resource.members, 1)).items) {
+        for (const m of (runsOnOneNode(work, r) ? resource.members : take(resource.members, 1)).items) {
           if (!has(all, m)) {
-            sum2 = plusNeeds(work, m, all, sum2)
+            sum2 = addUtilization(work, m, all, sum2)
           }
         }
       } else if (it === 'Bundle') {
         for (const c of take(containers(work, r), 1).items) {
           if (!has(all, c)) {
-            sum2 = plusNeeds(work, c, all, sum2)
+            sum2 = addUtilization(work, c, all, sum2)
           }
         }
       } else {
         const near = new List<number>(
           resource.members.items.filter(
-            i => itemAt(work.resources, i, '103:65').members.items.some(m2 => has(all, m2))
+            i => itemAt(work.resources, i, '105:65').members.items.some(m2 => has(all, m2))
           ),
         )
         for (const i2 of near.items) {
           if (!has(all, i2)) {
-            sum2 = plusNeeds(work, i2, all, sum2)
+            sum2 = addUtilization(work, i2, all, sum2)
           }
         }
         if (size(near) === 0 && !resource.members.items.some(i3 => has(all, i3))) {
           for (const i4 of take(resource.members, 1).items) {
-            sum2 = plusNeeds(work, i4, all, sum2)
+            sum2 = addUtilization(work, i4, all, sum2)
           }
         }
       }
       return sum2
     },
-    '82:1',
+    '84:1',
   )
 }

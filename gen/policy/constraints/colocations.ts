@@ -22,9 +22,9 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import { orderTasks } from '../../policy/actions/actions.ts'
-import { replaced } from '../../policy/assign/node-scores.ts'
-import type { Colocation, Sort } from '../../policy/cib.ts'
-import { factor, infinity, plus, share } from '../../policy/scores.ts'
+import { replaceScores } from '../../policy/assign/node-scores.ts'
+import type { Sort } from '../../policy/cib.ts'
+import { infinity, plus, weightOf, weightedScore } from '../../policy/scores.ts'
 import {
   type Bond,
   type Host,
@@ -38,7 +38,7 @@ import {
   unknown_,
   unpromoted,
 } from '../../policy/state.ts'
-import { containers, seat } from '../../policy/unpack/replicas.ts'
+import { containerNode, containers } from '../../policy/unpack/replicas.ts'
 import { colocated } from '../../policy/unpack/resources.ts'
 
 /**
@@ -53,7 +53,7 @@ const { fdiv, float, itemAt, max, nested, replaceAt } = partialOps(file)
 /**
  * Options for `propagatedScores`. `towardsPrimary` follows colocations from dependent to primary, rather than the reverse.
  * `keepsAllowedNode` discards a contribution that would leave no allowed node. `nonNegative` never turns a non-negative score into
- * a negative one. (spec/policy/constraints/colocations.mu:181)
+ * a negative one. (spec/policy/constraints/colocations.mu:176)
  */
 export type Spread = Rec & { readonly upwards: boolean; readonly active: boolean; readonly gentle: boolean }
 
@@ -84,30 +84,13 @@ const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
 
 /** Marks a positive score that a `nonNegative` propagation would have made negative. It becomes 1 at the end. */
-export const spoilt: number = -100000000
-
-/**
- * Adds a configured colocation. Its influence defaults to the dependent's `critical`.
- * (spec/policy/constraints/colocations.mu:14)
- */
-export function withColocation(work: Work_, c: Colocation): Work_ {
-  let work2: Work_ = work
-  const colocation = alter(together(c.name, c.dependent.resource, c.primary.resource), {
-    dependentRole: roleFor(c.dependent.role),
-    primaryRole: roleFor(c.primary.role),
-    score: c.score,
-    attribute: c.attribute,
-    influence: c.influence ?? itemAt(work2.resources, c.dependent.resource, '20:31').critical,
-  })
-  work2 = pulled(work2, colocation)
-  return work2
-}
+export const keptPositive: number = -100000000
 
 /**
  * A mandatory colocation on one node, for any role. For an implicit colocation, `name` is the reason that is shown to users.
- * (spec/policy/constraints/colocations.mu:26)
+ * (spec/policy/constraints/colocations.mu:15)
  */
-export function together(name2: string, dependent: number, primary: number): Pull {
+export function mandatoryColocation(name2: string, dependent: number, primary: number): Pull {
   return Pull$({
     name: name2,
     dependent,
@@ -121,16 +104,11 @@ export function together(name2: string, dependent: number, primary: number): Pul
   })
 }
 
-/** A colocation for the Started role (2) applies to every role. (spec/policy/constraints/colocations.mu:40) */
-export function roleFor(role: number): number {
-  return role === 2 ? unknown_ : role
-}
-
 /**
  * Records a colocation unless its score is 0. A mandatory anti-colocation also gets orderings in both directions.
- * (spec/policy/constraints/colocations.mu:43)
+ * (spec/policy/constraints/colocations.mu:29)
  */
-export function pulled(work: Work_, c: Pull): Work_ {
+export function addColocation(work: Work_, c: Pull): Work_ {
   let work2: Work_ = work
   if (c.score === 0) {
     return work2
@@ -139,25 +117,31 @@ export function pulled(work: Work_, c: Pull): Work_ {
   work2 = alter(work2, { colocations: append(work2.colocations, c) })
   const key = c.dependent
   work2 = alter(work2, {
-    wishes: replaceAt(work2.wishes, key, append(itemAt(work2.wishes, c.dependent, '47:38'), i), '47:3'),
+    wishes: replaceAt(work2.wishes, key, append(itemAt(work2.wishes, c.dependent, '33:40'), i), '33:3'),
   })
   const key2 = c.primary
   work2 = alter(work2, {
-    followers: replaceAt(work2.followers, key2, append(itemAt(work2.followers, c.primary, '48:39'), i), '48:3'),
+    followers: replaceAt(work2.followers, key2, append(itemAt(work2.followers, c.primary, '34:38'), i), '34:3'),
   })
   if (c.score > negate(infinity)) {
     return work2
   }
-  work2 = apart(work2, c.dependent, c.dependentRole, c.primary, c.primaryRole)
-  work2 = apart(work2, c.primary, c.primaryRole, c.dependent, c.dependentRole)
+  work2 = orderAntiColocation(work2, c.dependent, c.dependentRole, c.primary, c.primaryRole)
+  work2 = orderAntiColocation(work2, c.primary, c.primaryRole, c.dependent, c.dependentRole)
   return work2
 }
 
 /**
  * Orders the actions by which `first` leaves its role before those by which `next` enters its role on the same node.
- * (spec/policy/constraints/colocations.mu:55)
+ * (spec/policy/constraints/colocations.mu:41)
  */
-export function apart(work: Work_, first2: number, firstRole: number, next: number, nextRole: number): Work_ {
+export function orderAntiColocation(
+  work: Work_,
+  first2: number,
+  firstRole: number,
+  next: number,
+  nextRole: number,
+): Work_ {
   let work2: Work_ = work
   const leaves = firstRole === promoted
     ? List.of<Task>('Demote')
@@ -175,189 +159,189 @@ export function apart(work: Work_, first2: number, firstRole: number, next: numb
 
 /**
  * Sorts colocations by their dependents or their primaries: higher priority first, then bundles, clones, groups and primitives,
- * promotable before other clones, then by ID. (spec/policy/constraints/colocations.mu:69)
+ * promotable before other clones, then by ID. (spec/policy/constraints/colocations.mu:55)
  */
-export function sorted(work: Work_, all: List<number>, dependents: boolean): List<number> {
+export function sortedColocations(work: Work_, all: List<number>, dependents: boolean): List<number> {
   return size(all) < 2
     ? all
     : new List<number>(
         sortBy(
           all.items,
           i => [
-            negate(who(work, i, dependents).priority),
-            negate(breadth(who(work, i, dependents).sort)),
-            who(work, i, dependents).promotable ? 0 : 1,
-            who(work, i, dependents).name,
-            who(work, i, dependents).number,
+            negate(sideOf(work, i, dependents).priority),
+            negate(variantRank(sideOf(work, i, dependents).sort)),
+            sideOf(work, i, dependents).promotable ? 0 : 1,
+            sideOf(work, i, dependents).name,
+            sideOf(work, i, dependents).number,
             negate(i),
           ],
         ),
       )
 }
 
-/** The dependent or the primary of a colocation. (spec/policy/constraints/colocations.mu:85) */
-export function who(work: Work_, i: number, dependent: boolean): Resource {
+/** The dependent or the primary of a colocation. (spec/policy/constraints/colocations.mu:71) */
+export function sideOf(work: Work_, i: number, dependent: boolean): Resource {
   return itemAt(
     work.resources,
-    dependent ? itemAt(work.colocations, i, '86:36').dependent : itemAt(work.colocations, i, '86:71').primary,
-    '86:3',
+    dependent ? itemAt(work.colocations, i, '72:36').dependent : itemAt(work.colocations, i, '72:71').primary,
+    '72:3',
   )
 }
 
-/** spec/policy/constraints/colocations.mu:88 */
-export function breadth(s: Sort): number {
+/** spec/policy/constraints/colocations.mu:74 */
+export function variantRank(s: Sort): number {
   if (s === 'Primitive') return 0
   if (s === 'Group') return 1
   if (s === 'Clone') return 2
   return 3
 }
 
-/** spec/policy/constraints/colocations.mu:95 */
+/** spec/policy/constraints/colocations.mu:81 */
 export function explicit(work: Work_, all: List<number>): List<number> {
-  return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '95:76').explicit))
+  return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '81:86').explicit))
 }
 
 /**
  * The colocations in which a resource is the dependent ("this with"), including inherited ones, in the order of application.
- * (spec/policy/constraints/colocations.mu:98)
+ * (spec/policy/constraints/colocations.mu:84)
  */
-export function wishesOf(work: Work_, r: number): List<number> {
-  return sorted(work, wishesFor(work, r, r), false)
+export function thisWithColocations(work: Work_, r: number): List<number> {
+  return sortedColocations(work, thisWithFor(work, r, r), false)
 }
 
 /**
  * The colocations in which a resource is the primary ("with this"), including inherited ones, in the order of application.
- * (spec/policy/constraints/colocations.mu:100)
+ * (spec/policy/constraints/colocations.mu:87)
  */
-export function followersOf(work: Work_, r: number): List<number> {
-  return sorted(work, followersFor(work, r, r), true)
+export function withThisColocations(work: Work_, r: number): List<number> {
+  return sortedColocations(work, withThisFor(work, r, r), true)
 }
 
 /**
  * The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant.
- * (spec/policy/constraints/colocations.mu:103)
+ * (spec/policy/constraints/colocations.mu:90)
  */
-export function wishesFor(work: Work_, r: number, origin: number): List<number> {
+export function thisWithFor(work: Work_, r: number, origin: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '104:18')
-      const inherited = given(resource.parent, it => it !== null ? wishesFor(work, it, origin) : List.of<number>())
+      const resource = itemAt(work.resources, r, '91:18')
+      const inherited = given(resource.parent, it => it !== null ? thisWithFor(work, it, origin) : List.of<number>())
       if (resource.sort === 'Primitive') {
         return r === origin
-          ? concat(itemAt(work.wishes, r, '110:32'), inherited)
-          : explicit(work, itemAt(work.wishes, r, '110:79'))
+          ? concat(itemAt(work.wishes, r, '97:32'), inherited)
+          : explicit(work, itemAt(work.wishes, r, '97:81'))
       }
       if (resource.sort === 'Clone') {
-        return concat(itemAt(work.wishes, r, '112:38'), inherited)
+        return concat(itemAt(work.wishes, r, '99:41'), inherited)
       }
       if (resource.sort === 'Bundle') {
-        return concerns(work, r, origin) ? itemAt(work.wishes, r, '113:73') : List.of<number>()
+        return bundleColocationsApply(work, r, origin) ? itemAt(work.wishes, r, '101:60') : List.of<number>()
       }
-      if (r !== origin && origin !== itemAt(resource.members, 0, '114:32')) {
-        return behindUnmanaged(work, r, origin)
+      if (r !== origin && origin !== itemAt(resource.members, 0, '103:32')) {
+        return colocationsAfterUnmanaged(work, r, origin)
       }
-      let all: List<number> = concat(itemAt(work.wishes, r, '115:13'), inherited)
+      let all: List<number> = concat(itemAt(work.wishes, r, '106:13'), inherited)
       if (colocated(work, r)) {
         for (const m of resource.members.items) {
           if (m !== origin) {
-            all = concat(all, explicit(work, itemAt(work.wishes, m, '118:52')))
+            all = concat(all, explicit(work, itemAt(work.wishes, m, '109:52')))
           }
         }
       }
       return all
     },
-    '103:1',
+    '90:1',
   )
 }
 
 /**
  * A later member of a group normally gets the group's colocations through the first member. If an earlier member is unmanaged,
- * and so cannot move, the mandatory ones apply to it directly. (spec/policy/constraints/colocations.mu:126)
+ * and so cannot move, the mandatory ones apply to it directly. (spec/policy/constraints/colocations.mu:117)
  */
-export function behindUnmanaged(work: Work_, group: number, member: number): List<number> {
-  const before2 = before(itemAt(work.resources, group, '127:23').members, member)
-  return before2.items.some(m => !itemAt(work.resources, m, '129:32').managed)
+export function colocationsAfterUnmanaged(work: Work_, group: number, member: number): List<number> {
+  const before2 = before(itemAt(work.resources, group, '118:23').members, member)
+  return before2.items.some(m => !itemAt(work.resources, m, '120:32').managed)
     ? new List<number>(
-        itemAt(work.wishes, group, '130:24').items.filter(i => itemAt(work.colocations, i, '130:49').score >= infinity),
+        itemAt(work.wishes, group, '121:24').items.filter(i => itemAt(work.colocations, i, '121:51').score >= infinity),
       )
     : List.of<number>()
 }
 
 /**
  * The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only.
- * (spec/policy/constraints/colocations.mu:135)
+ * (spec/policy/constraints/colocations.mu:126)
  */
-export function followersFor(work: Work_, r: number, origin: number): List<number> {
+export function withThisFor(work: Work_, r: number, origin: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '136:18')
+      const resource = itemAt(work.resources, r, '127:18')
       if (resource.sort === 'Group' && r !== origin && last(resource.members) !== origin) {
         return List.of<number>()
       }
       if (resource.sort === 'Bundle') {
-        return concerns(work, r, origin) ? itemAt(work.followers, r, '138:73') : List.of<number>()
+        return bundleColocationsApply(work, r, origin) ? itemAt(work.followers, r, '132:60') : List.of<number>()
       }
-      const inherited = given(resource.parent, it => it !== null ? followersFor(work, it, origin) : List.of<number>())
+      const inherited = given(resource.parent, it => it !== null ? withThisFor(work, it, origin) : List.of<number>())
       if (resource.sort === 'Primitive') {
         return r === origin
-          ? concat(itemAt(work.followers, r, '144:32'), inherited)
-          : explicit(work, itemAt(work.followers, r, '144:82'))
+          ? concat(itemAt(work.followers, r, '139:32'), inherited)
+          : explicit(work, itemAt(work.followers, r, '139:81'))
       }
-      let all: List<number> = concat(itemAt(work.followers, r, '146:13'), inherited)
+      let all: List<number> = concat(itemAt(work.followers, r, '141:13'), inherited)
       if (resource.sort === 'Group' && colocated(work, r)) {
         for (const m of resource.members.items) {
           if (m !== origin) {
-            all = concat(all, explicit(work, itemAt(work.followers, m, '149:52')))
+            all = concat(all, explicit(work, itemAt(work.followers, m, '144:52')))
           }
         }
       }
       return all
     },
-    '135:1',
+    '126:1',
   )
 }
 
 /**
  * Whether a bundle's colocations apply to `origin`. They apply to its containers, and to a promotable inner clone once roles are
- * being chosen. (spec/policy/constraints/colocations.mu:157)
+ * being chosen. (spec/policy/constraints/colocations.mu:152)
  */
-export function concerns(work: Work_, bundle: number, origin: number): boolean {
+export function bundleColocationsApply(work: Work_, bundle: number, origin: number): boolean {
   if (origin === bundle || has(toSet(containers(work, bundle)), origin)) {
     return true
   }
   const clone = topOf(work, origin)
-  return itemAt(work.resources, clone, '161:5').promotable &&
+  return itemAt(work.resources, clone, '156:5').promotable &&
     (origin === clone
-      ? itemAt(work.resources, clone, '162:35').cast
-      : itemAt(work.resources, origin, '162:67').assigned)
+      ? itemAt(work.resources, clone, '157:35').cast
+      : itemAt(work.resources, origin, '157:78').assigned)
 }
 
 /**
  * Whether the dependent's preferences count for the primary. Without `influence` they count only if the primary is inactive. A
- * bundle's connection never moves a healthy, active container. (spec/policy/constraints/colocations.mu:167)
+ * bundle's connection never moves a healthy, active container. (spec/policy/constraints/colocations.mu:162)
  */
 export function influences(work: Work_, c: Pull, primary: number): boolean {
-  const dependent = itemAt(work.resources, c.dependent, '168:19')
-  const other = itemAt(work.resources, primary, '169:15')
+  const dependent = itemAt(work.resources, c.dependent, '163:19')
+  const other = itemAt(work.resources, primary, '164:15')
   if (dependent.connects !== null && dependent.bundle !== null && !other.failed && size(other.active) === 1) {
     return false
   }
   return c.influence || size(other.active) === 0
 }
 
-/** Whether some available node has a non-negative score. (spec/policy/constraints/colocations.mu:184) */
-export function anyLeft(work: Work_, scores: List<number | null>): boolean {
+/** Whether some available node has a non-negative score. (spec/policy/constraints/colocations.mu:183) */
+export function anyNodeAllowed(work: Work_, scores: List<number | null>): boolean {
   return indices(scores).items.some(
-    h => available(itemAt(work.hosts, h, '185:42')) && (itemAt(scores, h, '185:61') ?? -1) >= 0
+    h => available(itemAt(work.hosts, h, '184:42')) && (itemAt(scores, h, '184:61') ?? -1) >= 0
   )
 }
 
 /**
  * Adds the node scores of `source`, multiplied by `weight`, to `scores`, and recurses through the colocations of `source`. Each
  * step multiplies the weight by the colocation's score divided by INFINITY. `seen` breaks cycles.
- * (spec/policy/constraints/colocations.mu:192)
+ * (spec/policy/constraints/colocations.mu:191)
  */
-export function spread(
+export function propagatedScores(
   work: Work_,
   source: number,
   scores: List<number | null>,
@@ -371,11 +355,11 @@ export function spread(
       if (has(seen, source)) {
         return scores
       }
-      const resource = itemAt(work.resources, source, '202:18')
+      const resource = itemAt(work.resources, source, '201:18')
       if (resource.sort === 'Group') {
-        return spread(
+        return propagatedScores(
           work,
-          itemAt(resource.members, 0, '204:25'),
+          itemAt(resource.members, 0, '203:35'),
           scores,
           c,
           weight,
@@ -383,13 +367,13 @@ export function spread(
           union(seen, setOf<number>([source])),
         )
       }
-      let result: List<number | null> = added(work, source, scores, c, weight, mode.gentle)
-      if (anyLeft(work, result)) {
-        for (const i of (mode.upwards ? wishesOf(work, source) : followersOf(work, source)).items) {
-          const next = itemAt(work.colocations, i, '209:18')
+      let result: List<number | null> = addedScores(work, source, scores, c, weight, mode.gentle)
+      if (anyNodeAllowed(work, result)) {
+        for (const i of (mode.upwards ? thisWithColocations(work, source) : withThisColocations(work, source)).items) {
+          const next = itemAt(work.colocations, i, '208:18')
           if (mode.upwards || influences(work, next, next.primary)) {
-            const nextWeight = fdiv(float(weight * float32(next.score), '211:26'), float32(infinity), '211:26')
-            result = spread(
+            const nextWeight = fdiv(float(weight * float32(next.score), '210:26'), float32(infinity), '210:26')
+            result = propagatedScores(
               work,
               mode.upwards ? next.primary : next.dependent,
               result,
@@ -403,17 +387,17 @@ export function spread(
       } else if (mode.active) {
         return scores
       }
-      return !mode.gentle ? result : new List<number | null>(result.items.map(s => s === spoilt ? 1 : s))
+      return !mode.gentle ? result : new List<number | null>(result.items.map(s => s === keptPositive ? 1 : s))
     },
-    '192:1',
+    '191:1',
   )
 }
 
 /**
  * One step of `propagatedScores`: adds to each node the best score of `source` among the nodes that match it in the colocation's
- * attribute. (spec/policy/constraints/colocations.mu:231)
+ * attribute. (spec/policy/constraints/colocations.mu:230)
  */
-export function added(
+export function addedScores(
   work: Work_,
   source: number,
   scores: List<number | null>,
@@ -425,10 +409,17 @@ export function added(
   return new List<number | null>(
     indices(scores).items.map(
       h => given(
-        itemAt(scores, h, '234:11'),
+        itemAt(scores, h, '240:11'),
         it =>
-          it !== null && it !== spoilt
-            ? withWish(work, it, bestLike(work, sourceScores, c.attribute, seat(work, h) ?? h), c, weight, nonNegative)
+          it !== null && it !== keptPositive
+            ? addWeightedScore(
+                work,
+                it,
+                bestMatchingScore(work, sourceScores, c.attribute, containerNode(work, h) ?? h),
+                c,
+                weight,
+                nonNegative,
+              )
             : it,
       )
     ),
@@ -438,9 +429,9 @@ export function added(
 /**
  * Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
  * primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
- * (spec/policy/constraints/colocations.mu:247)
+ * (spec/policy/constraints/colocations.mu:260)
  */
-export function withWish(
+export function addWeightedScore(
   work: Work_,
   own: number,
   sourceScore: number,
@@ -450,29 +441,29 @@ export function withWish(
 ): number {
   const ignored = weight < 0 &&
     sourceScore < 0 &&
-    (itemAt(work.resources, c.primary, '252:9').stickiness >= negate(sourceScore) ||
+    (itemAt(work.resources, c.primary, '272:9').stickiness >= negate(sourceScore) ||
       !influences(work, c, c.primary) ||
-      !onlyOne(itemAt(work.resources, c.dependent, '254:26').scores))
+      !hasOneAllowedNode(itemAt(work.resources, c.dependent, '274:36').scores))
   if (sourceScore === 0 || ignored) {
     return own
   }
-  const after = plus(share(sourceScore, weight), own)
-  return !nonNegative || after >= 0 || own < 0 ? after : own > 0 ? spoilt : own
+  const after = plus(weightedScore(sourceScore, weight), own)
+  return !nonNegative || after >= 0 || own < 0 ? after : own > 0 ? keptPositive : own
 }
 
 /**
  * The scores that `r` contributes. A later group member that is the dependent of an explicit colocation also has the group's
- * location scores. (spec/policy/constraints/colocations.mu:263)
+ * location scores. (spec/policy/constraints/colocations.mu:283)
  */
 export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> {
-  const resource = itemAt(work.resources, r, '264:18')
+  const resource = itemAt(work.resources, r, '284:18')
   const p = resource.parent
   if (p !== null) {
     if (c.explicit &&
       c.dependent === r &&
-      itemAt(work.resources, p, '268:11').sort === 'Group' &&
-      itemAt(itemAt(work.resources, p, '269:11').members, 0, '269:11') !== r) {
-      return withGroup(work, r, p)
+      itemAt(work.resources, p, '288:11').sort === 'Group' &&
+      itemAt(itemAt(work.resources, p, '289:11').members, 0, '289:11') !== r) {
+      return scoresWithGroupLocations(work, r, p)
     }
   }
   {
@@ -480,16 +471,16 @@ export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> 
   }
 }
 
-/** spec/policy/constraints/colocations.mu:274 */
-export function withGroup(work: Work_, r: number, group: number): List<number | null> {
-  let scores: List<number | null> = itemAt(work.resources, r, '275:16').scores
-  for (const l of itemAt(work.resources, group, '276:12').locations.items) {
+/** spec/policy/constraints/colocations.mu:294 */
+export function scoresWithGroupLocations(work: Work_, r: number, group: number): List<number | null> {
+  let scores: List<number | null> = itemAt(work.resources, r, '295:16').scores
+  for (const l of itemAt(work.resources, group, '296:12').locations.items) {
     if (l.role === unknown_) {
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(l.scores, h, '279:15'),
-            it => it !== null ? plus(itemAt(scores, h, '280:32') ?? 0, it) : itemAt(scores, h, '281:19'),
+            itemAt(l.scores, h, '299:15'),
+            it => it !== null ? plus(itemAt(scores, h, '300:32') ?? 0, it) : itemAt(scores, h, '301:19'),
           )
         ),
       )
@@ -498,16 +489,16 @@ export function withGroup(work: Work_, r: number, group: number): List<number | 
   return scores
 }
 
-/** spec/policy/constraints/colocations.mu:290 */
-export function onlyOne(scores: List<number | null>): boolean {
+/** spec/policy/constraints/colocations.mu:310 */
+export function hasOneAllowedNode(scores: List<number | null>): boolean {
   return size(new List<number | null>(scores.items.filter(s => (s ?? -1) >= 0))) === 1
 }
 
 /**
  * Whether two nodes have the same value of an attribute, or both lack it.
- * (spec/policy/constraints/colocations.mu:293)
+ * (spec/policy/constraints/colocations.mu:313)
  */
-export function like(a: Host, b: Host, attribute: string): boolean {
+export function sameAttribute(a: Host, b: Host, attribute: string): boolean {
   const v = get(a.attributes, attribute)
   if (v !== null) {
     const w = get(b.attributes, attribute)
@@ -519,12 +510,12 @@ export function like(a: Host, b: Host, attribute: string): boolean {
 
 /**
  * The best score among the available nodes that match `h` in an attribute. For #uname that is only `h` itself.
- * (spec/policy/constraints/colocations.mu:302)
+ * (spec/policy/constraints/colocations.mu:322)
  */
-export function bestLike(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
+export function bestMatchingScore(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
   if (attribute === '#uname') {
-    return available(itemAt(work.hosts, h, '304:25'))
-      ? Math.max(negate(infinity), itemAt(scores, h, '304:60') ?? negate(infinity))
+    return available(itemAt(work.hosts, h, '324:25'))
+      ? Math.max(negate(infinity), itemAt(scores, h, '324:60') ?? negate(infinity))
       : negate(infinity)
   }
   return max(
@@ -532,34 +523,34 @@ export function bestLike(work: Work_, scores: List<number | null>, attribute: st
       List.of<number>(negate(infinity)),
       new List<number>(
         indices(scores).items.filter(
-          other => available(itemAt(work.hosts, other, '311:25')) &&
-            like(itemAt(work.hosts, h, '311:53'), itemAt(work.hosts, other, '311:68'), attribute)
-        ).map(other => itemAt(scores, other, '309:9') ?? negate(infinity)),
+          other => available(itemAt(work.hosts, other, '331:25')) &&
+            sameAttribute(itemAt(work.hosts, h, '331:62'), itemAt(work.hosts, other, '331:77'), attribute)
+        ).map(other => itemAt(scores, other, '329:9') ?? negate(infinity)),
       ),
     ),
-    '306:10',
+    '326:10',
   )
 }
 
 /**
  * Adds the preferences of the dependent of colocation `i` to the scores of `r`, if the colocation has influence.
- * (spec/policy/constraints/colocations.mu:317)
+ * (spec/policy/constraints/colocations.mu:337)
  */
-export function withFollower(given2: Work_, r: number, i: number): Work_ {
-  const c = itemAt(given2.colocations, i, '318:11')
+export function addDependentScores(given2: Work_, r: number, i: number): Work_ {
+  const c = itemAt(given2.colocations, i, '338:11')
   if (!influences(given2, c, c.primary)) {
     return given2
   }
-  const mode = Spread$({ upwards: false, active: true, gentle: itemAt(given2.resources, r, '320:59').sort === 'Clone' })
-  return replaced(
+  const mode = Spread$({ upwards: false, active: true, gentle: itemAt(given2.resources, r, '343:18').sort === 'Clone' })
+  return replaceScores(
     given2,
     r,
-    spread(
+    propagatedScores(
       given2,
       c.dependent,
-      itemAt(given2.resources, r, '321:56').scores,
+      itemAt(given2.resources, r, '348:42').scores,
       c,
-      factor(c.score),
+      weightOf(c.score),
       mode,
       emptySet<number>(),
     ),

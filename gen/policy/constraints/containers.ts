@@ -4,11 +4,11 @@ import { alter, first, indices, negate } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, setOf } from '../../../src/core/value.ts'
 import { orderTasks } from '../../policy/actions/actions.ts'
-import { preferOne } from '../../policy/assign/node-scores.ts'
-import { pulled, together } from '../../policy/constraints/colocations.ts'
+import { addNodeScore } from '../../policy/assign/node-scores.ts'
+import { addColocation, mandatoryColocation } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
 import type { Bond, Work_ } from '../../policy/state.ts'
-import { onRing } from '../../policy/unpack/remotes.ts'
+import { banFromRemoteNodes } from '../../policy/unpack/remotes.ts'
 
 /**
  * Implicit constraints for a resource that runs inside another (the `container` meta-attribute, guest nodes and bundles). It is
@@ -37,34 +37,41 @@ export function connectionTo(work: Work_, r: number): number | null {
 }
 
 /** Adds the constraints between `r` and its container. (spec/policy/constraints/containers.mu:18) */
-export function insideOf(given2: Work_, r: number, container: number): Work_ {
+export function addContainerConstraints(given2: Work_, r: number, container: number): Work_ {
   if (itemAt(given2.resources, r, '19:6').connects !== null) {
     const bundled = itemAt(given2.resources, r, '21:19').bundle !== null
-    const work = orderTasks(bundled ? given2 : onRing(given2, container), container, 'Monitor', r, 'Stop', Bond$After)
-    return beside(work, r, container, bundled ? 10000 : infinity)
+    const work = orderTasks(
+      bundled ? given2 : banFromRemoteNodes(given2, container),
+      container,
+      'Monitor',
+      r,
+      'Stop',
+      Bond$After,
+    )
+    return colocateWithContainer(work, r, container, bundled ? 10000 : infinity)
   }
   const c = connectionTo(given2, container)
-  if (c !== null) return onNodeOf(given2, r, c)
-  return beside(given2, r, container, infinity)
+  if (c !== null) return restrictToGuestNode(given2, r, c)
+  return colocateWithContainer(given2, r, container, infinity)
 }
 
-/** Bans a resource from all nodes except that of `connection`. (spec/policy/constraints/containers.mu:33) */
-export function onNodeOf(given2: Work_, r: number, connection: number): Work_ {
+/** Bans a resource from all nodes except that of `connection`. (spec/policy/constraints/containers.mu:40) */
+export function restrictToGuestNode(given2: Work_, r: number, connection: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    if (itemAt(given2.hosts, h, '36:8').connection !== connection &&
-      itemAt(itemAt(given2.resources, r, '36:58').scores, h, '36:58') !== null) {
-      work = preferOne(work, r, h, negate(infinity), 'it runs inside of another node')
+    if (itemAt(given2.hosts, h, '43:8').connection !== connection &&
+      itemAt(itemAt(given2.resources, r, '43:58').scores, h, '43:58') !== null) {
+      work = addNodeScore(work, r, h, negate(infinity), 'it runs inside of another node')
     }
   }
   return work
 }
 
-/** Orders and colocates a resource with its container. (spec/policy/constraints/containers.mu:44) */
-export function beside(work: Work_, r: number, container: number, colocationScore: number): Work_ {
+/** Orders and colocates a resource with its container. (spec/policy/constraints/containers.mu:51) */
+export function colocateWithContainer(work: Work_, r: number, container: number, colocationScore: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
   work2 = orderTasks(work2, r, 'Stop', container, 'Stop', Bond$Implied)
-  work2 = pulled(work2, alter(together('it runs inside', r, container), { score: colocationScore }))
+  work2 = addColocation(work2, alter(mandatoryColocation('it runs inside', r, container), { score: colocationScore }))
   return work2
 }

@@ -5,7 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker } from '../../../src/core/value.ts'
 import { infinity, plus } from '../../policy/scores.ts'
 import { type Spot, type Work_, unknown_ } from '../../policy/state.ts'
-import { type Value, merged, nobody, score, truth, word } from '../../policy/values.ts'
+import { type Value, boolValue, emptyContext, merged, scoreValue, textValue } from '../../policy/values.ts'
 
 /**
  * Turns the #health attributes of each node into a location score for every resource. This implements node-health-strategy and
@@ -18,16 +18,16 @@ const { itemAt } = partialOps(file)
 const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
 /** spec/policy/constraints/health.mu:8 */
-export function withHealth(work: Work_): Work_ {
+export function applyNodeHealth(work: Work_): Work_ {
   let work2: Work_ = work
-  const settings = merged(work2.cib.settings, nobody)
-  const strategy = word(settings, 'node-health-strategy', 'none')
+  const settings = merged(work2.cib.settings, emptyContext)
+  const strategy = textValue(settings, 'node-health-strategy', 'none')
   if (strategy === 'none') {
     return work2
   }
   const healths = new List<number>(work2.cib.nodes.items.map(n => healthOf(settings, strategy, n.health)))
   for (const r of work2.top.items) {
-    const allowsUnhealthy = truth(itemAt(work2.resources, r, '14:33').meta, 'allow-unhealthy-nodes', false)
+    const allowsUnhealthy = boolValue(itemAt(work2.resources, r, '14:37').meta, 'allow-unhealthy-nodes', false)
     work2 = alter(work2, {
       locations: append(
         work2.locations,
@@ -49,9 +49,9 @@ export function withHealth(work: Work_): Work_ {
  * (spec/policy/constraints/health.mu:29)
  */
 export function healthOf(settings: SortedMap<string, Value>, strategy: string, found: List<Value>): number {
-  let sum2: number = strategy === 'progressive' ? score(settings, 'node-health-base', 0) : 0
+  let sum2: number = strategy === 'progressive' ? scoreValue(settings, 'node-health-base', 0) : 0
   for (const v of found.items) {
-    sum2 = plus(sum2, worth(settings, strategy, v))
+    sum2 = plus(sum2, healthScore(settings, strategy, v))
   }
   return sum2
 }
@@ -60,13 +60,13 @@ export function healthOf(settings: SortedMap<string, Value>, strategy: string, f
  * The score of one health attribute. The strategy gives the score of a colour; a number is its own score.
  * (spec/policy/constraints/health.mu:36)
  */
-export function worth(settings: SortedMap<string, Value>, strategy: string, v: Value): number {
+export function healthScore(settings: SortedMap<string, Value>, strategy: string, v: Value): number {
   const tunable = strategy === 'progressive' || strategy === 'custom'
   const it = v.text
-  if (it === 'red') return tunable ? score(settings, 'node-health-red', 0) : negate(infinity)
+  if (it === 'red') return tunable ? scoreValue(settings, 'node-health-red', 0) : negate(infinity)
   if (it === 'yellow') return tunable
-    ? score(settings, 'node-health-yellow', 0)
+    ? scoreValue(settings, 'node-health-yellow', 0)
     : strategy === 'only-green' ? negate(infinity) : 0
-  if (it === 'green') return tunable ? score(settings, 'node-health-green', 0) : 0
+  if (it === 'green') return tunable ? scoreValue(settings, 'node-health-green', 0) : 0
   return v.score ?? 0
 }

@@ -3,12 +3,12 @@
 import { alter, drop, emptyMap, given, indices, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
-import { order, orderTasks, plain, unloaded } from '../../policy/actions/actions.ts'
-import { aroundUnfencing } from '../../policy/actions/unfencing.ts'
-import { pulled, together } from '../../policy/constraints/colocations.ts'
-import { insideOf } from '../../policy/constraints/containers.ts'
+import { addOrdering, ensureLoadStopped, orderTasks, taskKey } from '../../policy/actions/actions.ts'
+import { orderAroundUnfencing } from '../../policy/actions/unfencing.ts'
+import { addColocation, mandatoryColocation } from '../../policy/constraints/colocations.ts'
+import { addContainerConstraints } from '../../policy/constraints/containers.ts'
 import { type Bond, type End, type Pull, type Replica, type Work_, topOf, unpromoted } from '../../policy/state.ts'
-import { onRing } from '../../policy/unpack/remotes.ts'
+import { banFromRemoteNodes } from '../../policy/unpack/remotes.ts'
 import { cloneIn } from '../../policy/unpack/replicas.ts'
 import { colocated, ordered } from '../../policy/unpack/resources.ts'
 
@@ -43,10 +43,10 @@ const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 
 /** spec/policy/constraints/implicit.mu:14 */
-export function withInner(work: Work_): Work_ {
+export function addImplicitConstraints(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of work2.top.items) {
-    work2 = within_(work2, r)
+    work2 = constrainResource(work2, r)
   }
   return work2
 }
@@ -55,14 +55,14 @@ export function withInner(work: Work_): Work_ {
  * Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
  * (spec/policy/constraints/implicit.mu:19)
  */
-export function within_(work: Work_, r: number): Work_ {
+export function constrainResource(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '19:45').sort
-      if (it === 'Primitive') return itemAt(work.resources, r, '20:19').managed ? ofPrimitive(work, r) : work
-      if (it === 'Group') return ofGroup(work, r)
-      if (it === 'Clone') return ofClone(work, r)
-      return ofBundle(work, r)
+      const it = itemAt(work.resources, r, '19:76').sort
+      if (it === 'Primitive') return itemAt(work.resources, r, '20:19').managed ? constrainPrimitive(work, r) : work
+      if (it === 'Group') return constrainGroup(work, r)
+      if (it === 'Clone') return constrainClone(work, r)
+      return constrainBundle(work, r)
     },
     '19:1',
   )
@@ -72,7 +72,7 @@ export function within_(work: Work_, r: number): Work_ {
  * Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
  * (spec/policy/constraints/implicit.mu:27)
  */
-export function ofPrimitive(work: Work_, r: number): Work_ {
+export function constrainPrimitive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
   if (itemAt(work2.resources, topOf(work2, r), '29:6').promotable ||
@@ -83,48 +83,48 @@ export function ofPrimitive(work: Work_, r: number): Work_ {
   if (work2.options.shutdownLock !== null) {
     work2 = orderTasks(work2, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
   }
-  work2 = aroundUnfencing(work2, r)
-  if (itemAt(work2.resources, r, '37:6').connects !== null || itemAt(work2.resources, r, '37:44').device) {
-    work2 = onRing(work2, r)
+  work2 = orderAroundUnfencing(work2, r)
+  if (itemAt(work2.resources, r, '37:6').connects !== null || itemAt(work2.resources, r, '37:46').device) {
+    work2 = banFromRemoteNodes(work2, r)
   }
-  const c = itemAt(work2.resources, r, '38:6').container
+  const c = itemAt(work2.resources, r, '40:6').container
   if (c !== null) {
-    work2 = insideOf(work2, r, c)
+    work2 = addContainerConstraints(work2, r, c)
   } else {}
-  work2 = work2.options.placement === 'ByScore' || size(itemAt(work2.resources, r, '39:51').uses) === 0
+  work2 = work2.options.placement === 'ByScore' || size(itemAt(work2.resources, r, '42:45').uses) === 0
     ? work2
-    : makingRoom(work2, r)
+    : orderForUtilization(work2, r)
   return work2
 }
 
 /**
  * For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
- * (spec/policy/constraints/implicit.mu:43)
+ * (spec/policy/constraints/implicit.mu:47)
  */
-export function makingRoom(given2: Work_, r: number): Work_ {
+export function orderForUtilization(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(given2.resources, r, '45:12').active.items) {
-    const made = unloaded(work, h)
-    work = order(
+  for (const h of itemAt(given2.resources, r, '49:12').active.items) {
+    const made = ensureLoadStopped(work, h)
+    work = addOrdering(
       made.work,
-      Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
+      Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
       Done$({ kind: 'Done', action: made.action }),
       Bond$Room,
     )
   }
   for (const h2 of indices(given2.hosts).items) {
-    if (itemAt(itemAt(given2.resources, r, '50:8').scores, h2, '50:8') !== null) {
-      const made2 = unloaded(work, h2)
-      work = order(
+    if (itemAt(itemAt(given2.resources, r, '54:8').scores, h2, '54:8') !== null) {
+      const made2 = ensureLoadStopped(work, h2)
+      work = addOrdering(
         made2.work,
         Done$({ kind: 'Done', action: made2.action }),
-        Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+        Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
         Bond$Room,
       )
-      work = order(
+      work = addOrdering(
         work,
         Done$({ kind: 'Done', action: made2.action }),
-        Any$({ kind: 'Any', resource: r, key: plain('MigrateTo') }),
+        Any$({ kind: 'Any', resource: r, key: taskKey('MigrateTo') }),
         Bond$Room,
       )
     }
@@ -132,8 +132,8 @@ export function makingRoom(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/constraints/implicit.mu:60) */
-export function ends(work: Work_, r: number): Work_ {
+/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/constraints/implicit.mu:64) */
+export function orderGroupActions(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
   work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
@@ -141,22 +141,22 @@ export function ends(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** spec/policy/constraints/implicit.mu:66 */
-export function ofGroup(work: Work_, r: number): Work_ {
+/** spec/policy/constraints/implicit.mu:70 */
+export function constrainGroup(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      work2 = ends(work2, r)
-      const promotable = itemAt(work2.resources, topOf(work2, r), '68:20').promotable
+      work2 = orderGroupActions(work2, r)
+      const promotable = itemAt(work2.resources, topOf(work2, r), '72:20').promotable
       let previous: number | null = null as number | null
       let lastActive: number | null = null as number | null
-      for (const m of itemAt(work2.resources, r, '71:12').members.items) {
-        work2 = withMember(within_(work2, m), r, m, previous, promotable)
-        if (size(itemAt(work2.resources, m, '73:8').active) !== 0) {
+      for (const m of itemAt(work2.resources, r, '75:12').members.items) {
+        work2 = constrainMember(constrainResource(work2, m), r, m, previous, promotable)
+        if (size(itemAt(work2.resources, m, '77:8').active) !== 0) {
           matched: {
             if (previous !== null) {
               const b = previous
-              if (ordered(work2, r) && size(itemAt(work2.resources, b, '74:55').active) === 0 && lastActive !== null) {
+              if (ordered(work2, r) && size(itemAt(work2.resources, b, '78:55').active) === 0 && lastActive !== null) {
                 work2 = orderTasks(work2, m, 'Stop', lastActive ?? b, 'Stop', Bond$After)
                 break matched
               }
@@ -171,15 +171,21 @@ export function ofGroup(work: Work_, r: number): Work_ {
       }
       return work2
     },
-    '66:1',
+    '70:1',
   )
 }
 
 /**
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
- * (spec/policy/constraints/implicit.mu:84)
+ * (spec/policy/constraints/implicit.mu:88)
  */
-export function withMember(work: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
+export function constrainMember(
+  work: Work_,
+  r: number,
+  m: number,
+  previous: number | null,
+  promotable: boolean,
+): Work_ {
   let work2: Work_ = work
   const isOrdered = ordered(work2, r)
   const leads = isOrdered && previous === null
@@ -188,7 +194,7 @@ export function withMember(work: Work_, r: number, m: number, previous: number |
   const startedFlags = Bond$Blocks$Implies$ShowsNext
   const unorderedFlags = Bond$Implies$Blocks$ShowsFirst
   if (previous !== null && colocated(work2, r)) {
-    work2 = pulled(work2, withNext(work2, m, previous ?? m))
+    work2 = addColocation(work2, memberColocation(work2, m, previous ?? m))
   }
   if (promotable) {
     work2 = orderTasks(work2, r, 'Demote', m, 'Demote', stopFlags)
@@ -205,31 +211,31 @@ export function withMember(work: Work_, r: number, m: number, previous: number |
     work2 = promotable ? orderTasks(work2, r, 'Promote', m, 'Promote', unorderedFlags) : work2
     return work2
   }
-  work2 = previous === null ? work2 : behind(work2, previous, m, promotable)
+  work2 = previous === null ? work2 : orderAfterPrevious(work2, previous, m, promotable)
   return work2
 }
 
 /**
  * The implicit colocation of a group member with the previous member.
- * (spec/policy/constraints/implicit.mu:114)
+ * (spec/policy/constraints/implicit.mu:120)
  */
-export function withNext(work: Work_, m: number, before2: number): Pull {
-  return alter(together('it stays with its group', m, before2), {
+export function memberColocation(work: Work_, m: number, before2: number): Pull {
+  return alter(mandatoryColocation('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '115:85').critical,
+    influence: itemAt(work.resources, m, '125:40').critical,
   })
 }
 
 /**
  * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
- * (spec/policy/constraints/implicit.mu:118)
+ * (spec/policy/constraints/implicit.mu:128)
  */
-export function behind(work: Work_, b: number, m: number, promotable: boolean): Work_ {
+export function orderAfterPrevious(work: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
   work2 = orderTasks(work2, m, 'Stop', b, 'Stop', Bond$After$Restarts)
-  if (size(itemAt(work2.resources, m, '121:6').active) !== 0 &&
-    size(itemAt(work2.resources, b, '121:41').active) === 0) {
+  if (size(itemAt(work2.resources, m, '131:6').active) !== 0 &&
+    size(itemAt(work2.resources, b, '131:41').active) === 0) {
     work2 = orderTasks(work2, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
@@ -242,47 +248,47 @@ export function behind(work: Work_, b: number, m: number, promotable: boolean): 
 
 /**
  * Orders a clone's pseudo-actions, and the actions of its instances between them.
- * (spec/policy/constraints/implicit.mu:130)
+ * (spec/policy/constraints/implicit.mu:140)
  */
-export function ofClone(work: Work_, r: number): Work_ {
+export function constrainClone(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
       work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
       work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
-      const promotable = itemAt(work2.resources, r, '134:20').promotable
+      const promotable = itemAt(work2.resources, r, '144:20').promotable
       if (promotable) {
         work2 = orderTasks(work2, r, 'Demoted', r, 'Stop', Bond$After)
         work2 = orderTasks(work2, r, 'Running', r, 'Promote', Bond$Blocks)
       }
-      const members = itemAt(work2.resources, r, '139:17').members
+      const members = itemAt(work2.resources, r, '149:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '141:13')
-        work2 = within_(work2, i)
+        const i = itemAt(members, at2, '151:13')
+        work2 = constrainResource(work2, i)
         work2 = orderTasks(work2, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
         work2 = orderTasks(work2, i, 'Start', r, 'Running', Bond$ShowsNext)
         work2 = orderTasks(work2, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
         work2 = orderTasks(work2, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
         if (ordered(work2, r)) {
-          for (const later of drop(members, int(at2 + 1, '148:34')).items) {
+          for (const later of drop(members, int(at2 + 1, '158:34')).items) {
             work2 = orderTasks(work2, i, 'Start', later, 'Start', Bond$After)
             work2 = orderTasks(work2, later, 'Stop', i, 'Stop', Bond$After)
           }
         }
       }
-      work2 = promotable ? ofPromotable(work2, r) : work2
+      work2 = promotable ? constrainPromotable(work2, r) : work2
       return work2
     },
-    '130:1',
+    '140:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
- * (spec/policy/constraints/implicit.mu:158)
+ * (spec/policy/constraints/implicit.mu:168)
  */
-export function turned(work: Work_, r: number): Work_ {
+export function orderRoleChanges(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, r, 'Stopped', r, 'Promote', Bond$After)
   work2 = orderTasks(work2, r, 'Demoted', r, 'Start', Bond$After)
@@ -292,30 +298,37 @@ export function turned(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** spec/policy/constraints/implicit.mu:166 */
-export function ofBundle(work: Work_, r: number): Work_ {
+/** spec/policy/constraints/implicit.mu:176 */
+export function constrainBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, r, '167:12').replicas.items) {
-        work2 = ofReplica(work2, r, p)
+      for (const p of itemAt(work2.resources, r, '177:12').replicas.items) {
+        work2 = constrainReplica(work2, r, p)
       }
-      work2 = given(cloneIn(work2, r), it => it !== null ? aroundClone(work2, r, it) : work2)
+      work2 = given(cloneIn(work2, r), it => it !== null ? orderInnerClone(work2, r, it) : work2)
       return work2
     },
-    '166:1',
+    '176:1',
   )
 }
 
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
- * (spec/policy/constraints/implicit.mu:175)
+ * (spec/policy/constraints/implicit.mu:185)
  */
-export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
+export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
     () => {
       const container = p.container
-      let work: Work_ = orderTasks(within_(given2, container), r, 'Start', container, 'Start', Bond$Blocks$ShowsFirst)
+      let work: Work_ = orderTasks(
+        constrainResource(given2, container),
+        r,
+        'Start',
+        container,
+        'Start',
+        Bond$Blocks$ShowsFirst,
+      )
       const i = p.instance
       if (i !== null) {
         work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
@@ -325,35 +338,35 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
       work = orderTasks(work, container, 'Stop', r, 'Stopped', Bond$ShowsNext)
       const a = p.address
       if (a !== null) {
-        work = orderTasks(within_(work, a), a, 'Start', container, 'Start', Bond$Blocks)
+        work = orderTasks(constrainResource(work, a), a, 'Start', container, 'Start', Bond$Blocks)
         work = orderTasks(work, container, 'Stop', a, 'Stop', Bond$Implied)
-        work = pulled(work, alter(withNext(work, a, container), { influence: true, explicit: true }))
+        work = addColocation(work, alter(memberColocation(work, a, container), { influence: true, explicit: true }))
       } else {}
       const c = p.connection
-      if (c !== null) return within_(work, c)
+      if (c !== null) return constrainResource(work, c)
       return work
     },
-    '175:1',
+    '185:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
- * (spec/policy/constraints/implicit.mu:194)
+ * (spec/policy/constraints/implicit.mu:211)
  */
-export function aroundClone(work: Work_, r: number, clone: number): Work_ {
+export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       work2 = orderTasks(work2, r, 'Start', clone, 'Start', Bond$ShowsFirst)
       work2 = orderTasks(work2, clone, 'Running', r, 'Running', Bond$ShowsNext)
       work2 = orderTasks(work2, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
-      work2 = within_(orderTasks(work2, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
-      if (!itemAt(work2.resources, clone, '199:10').promotable) {
+      work2 = constrainResource(orderTasks(work2, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
+      if (!itemAt(work2.resources, clone, '216:10').promotable) {
         return work2
       }
       work2 = orderTasks(
-        orderTasks(turned(work2, r), r, 'Stopped', r, 'Start', Bond$After),
+        orderTasks(orderRoleChanges(work2, r), r, 'Stopped', r, 'Start', Bond$After),
         r,
         'Demoted',
         r,
@@ -366,19 +379,19 @@ export function aroundClone(work: Work_, r: number, clone: number): Work_ {
       work2 = orderTasks(work2, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
       return work2
     },
-    '194:1',
+    '211:1',
   )
 }
 
 /**
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
- * `ordered`. (spec/policy/constraints/implicit.mu:209)
+ * `ordered`. (spec/policy/constraints/implicit.mu:233)
  */
-export function ofPromotable(work: Work_, r: number): Work_ {
+export function constrainPromotable(work: Work_, r: number): Work_ {
   let work2: Work_ = work
-  work2 = turned(work2, r)
+  work2 = orderRoleChanges(work2, r)
   let previous: number | null = null as number | null
-  for (const i of itemAt(work2.resources, r, '212:12').members.items) {
+  for (const i of itemAt(work2.resources, r, '236:12').members.items) {
     work2 = orderTasks(work2, i, 'Demote', i, 'Promote', Bond$After)
     work2 = orderTasks(work2, r, 'Promote', i, 'Promote', Bond$After)
     work2 = orderTasks(work2, i, 'Promote', r, 'Promoted', Bond$After)

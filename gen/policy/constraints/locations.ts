@@ -3,7 +3,7 @@
 import { alter, append, emptyMap, get, given, indices, merge, reverse, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, mapOf, same } from '../../../src/core/value.ts'
-import { preferOne } from '../../policy/assign/node-scores.ts'
+import { addNodeScore } from '../../policy/assign/node-scores.ts'
 import type { Location } from '../../policy/cib.ts'
 import {
   type Discovery,
@@ -32,7 +32,7 @@ const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
  * Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
  * (spec/policy/constraints/locations.mu:12)
  */
-export function withLocation(work: Work_, l: Location): Work_ {
+export function unpackLocation(work: Work_, l: Location): Work_ {
   let work2: Work_ = work
   const scores = new List<number | null>(
     work2.hosts.items.map(
@@ -78,10 +78,10 @@ export function withLocation(work: Work_, l: Location): Work_ {
 }
 
 /** Applies all location constraints, in reverse order of creation. (spec/policy/constraints/locations.mu:39) */
-export function withLocations(work: Work_): Work_ {
+export function applyLocations(work: Work_): Work_ {
   let work2: Work_ = work
   for (const l of reverse(work2.locations).items) {
-    work2 = applied(work2, l.resource, l, true)
+    work2 = applyLocation(work2, l.resource, l, true)
   }
   return work2
 }
@@ -90,23 +90,23 @@ export function withLocations(work: Work_): Work_ {
  * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
  * members of a colocated group, which follow the first. (spec/policy/constraints/locations.mu:45)
  */
-export function applied(work: Work_, r: number, l: Spot, addScores: boolean): Work_ {
+export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      work2 = speaks(work2, r, l, addScores)
+      work2 = applyToResource(work2, r, l, addScores)
       const resource = itemAt(work2.resources, r, '47:18')
       if (resource.sort === 'Bundle') {
-        work2 = onBundle(work2, r, l)
+        work2 = applyToBundle(work2, r, l)
         return work2
       }
       if (resource.sort === 'Clone') {
-        work2 = onInstances(work2, resource.members, l, addScores)
+        work2 = applyToInstances(work2, resource.members, l, addScores)
         return work2
       }
       const chained = resource.sort === 'Group' && colocated(work2, r)
       for (const i of indices(resource.members).items) {
-        work2 = applied(work2, itemAt(resource.members, i, '58:19'), l, addScores && (i === 0 || !chained))
+        work2 = applyLocation(work2, itemAt(resource.members, i, '59:27'), l, addScores && (i === 0 || !chained))
       }
       return work2
     },
@@ -119,7 +119,7 @@ export function applied(work: Work_, r: number, l: Spot, addScores: boolean): Wo
  * earlier one copies its result, unless that involved a logged score change.
  * (spec/policy/constraints/locations.mu:64)
  */
-export function onInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
+export function applyToInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
@@ -147,8 +147,8 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
           }
           {
             const logged = size(work.shifts)
-            work = applied(work, i, l, addScores)
-            template = (itemAt(work.resources, i, '80:24').sort === 'Primitive' && size(work.shifts) === logged
+            work = applyLocation(work, i, l, addScores)
+            template = (itemAt(work.resources, i, '81:14').sort === 'Primitive' && size(work.shifts) === logged
               ? i
               : null) as number | null
             break matched
@@ -161,7 +161,7 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
   )
 }
 
-/** Whether a location would have the same effect on two resources. (spec/policy/constraints/locations.mu:88) */
+/** Whether a location would have the same effect on two resources. (spec/policy/constraints/locations.mu:89) */
 export function isAlike(one: Resource, other: Resource): boolean {
   return one.next === other.next &&
     one.exclusive === other.exclusive &&
@@ -171,68 +171,68 @@ export function isAlike(one: Resource, other: Resource): boolean {
 
 /**
  * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
- * (spec/policy/constraints/locations.mu:95)
+ * (spec/policy/constraints/locations.mu:96)
  */
-export function onBundle(work: Work_, bundle: number, l: Spot): Work_ {
+export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, bundle, '96:12').replicas.items) {
-        work2 = speaks(work2, p.container, l, true)
+      for (const p of itemAt(work2.resources, bundle, '97:12').replicas.items) {
+        work2 = applyToResource(work2, p.container, l, true)
         const a = p.address
         if (a !== null) {
-          work2 = speaks(work2, a, l, true)
+          work2 = applyToResource(work2, a, l, true)
         } else {}
       }
       work2 = given(
         cloneIn(work2, bundle),
-        it => it !== null && l.role === promoted ? applied(work2, it, l, true) : work2,
+        it => it !== null && l.role === promoted ? applyLocation(work2, it, l, true) : work2,
       )
       return work2
     },
-    '95:1',
+    '96:1',
   )
 }
 
 /**
  * Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
- * (spec/policy/constraints/locations.mu:107)
+ * (spec/policy/constraints/locations.mu:108)
  */
-export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '108:38').next) {
+export function applyToResource(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '109:38').next) {
     return given2
   }
   let work: Work_ = given2
-  const resource = itemAt(given2.resources, r, '110:18')
-  const nodes = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '111:51') !== null))
-  if (nodes.items.some(h2 => itemAt(resource.scores, h2, '113:25') === null)) {
+  const resource = itemAt(given2.resources, r, '111:18')
+  const nodes = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '112:51') !== null))
+  if (nodes.items.some(h2 => itemAt(resource.scores, h2, '114:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '114:5'), {
+        alter(itemAt(work.resources, r, '115:5'), {
           scores: new List<number | null>(
             indices(l.scores).items.map(
-              h3 => itemAt(resource.scores, h3, '115:10') === null && itemAt(l.scores, h3, '115:41') !== null
+              h3 => itemAt(resource.scores, h3, '116:10') === null && itemAt(l.scores, h3, '116:41') !== null
                 ? 0
-                : itemAt(resource.scores, h3, '115:79')
+                : itemAt(resource.scores, h3, '116:79')
             ),
           ),
         }),
-        '114:5',
+        '115:5',
       ),
     })
   }
   for (const h4 of nodes.items) {
-    if (addScores && itemAt(l.scores, h4, '120:22') !== 0) {
-      work = preferOne(work, r, h4, itemAt(l.scores, h4, '120:69') ?? 0, l.name)
+    if (addScores && itemAt(l.scores, h4, '121:22') !== 0) {
+      work = addNodeScore(work, r, h4, itemAt(l.scores, h4, '121:72') ?? 0, l.name)
     }
   }
   if (l.discovery === 'Always') {
     return work
   }
   const raised = mapOf<number, Discovery>(
-    nodes.items.filter(h5 => rank(l.discovery) > rank(get(resource.discovery, h5) ?? 'Always')).map(
+    nodes.items.filter(h5 => discoveryRank(l.discovery) > discoveryRank(get(resource.discovery, h5) ?? 'Always')).map(
       h5 => [h5, l.discovery] as const
     ),
   )
@@ -244,8 +244,8 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '125:33'), { exclusive: true }),
-        '125:33',
+        alter(itemAt(work.resources, r, '130:33'), { exclusive: true }),
+        '130:33',
       ),
     })
   }
@@ -253,15 +253,15 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '126:3'), { discovery: merge(resource.discovery, raised) }),
-      '126:3',
+      alter(itemAt(work.resources, r, '131:3'), { discovery: merge(resource.discovery, raised) }),
+      '131:3',
     ),
   })
   return work
 }
 
-/** The precedence of discovery modes: the highest wins. (spec/policy/constraints/locations.mu:131) */
-export function rank(d: Discovery): number {
+/** The precedence of discovery modes: the highest wins. (spec/policy/constraints/locations.mu:136) */
+export function discoveryRank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
   return 2
@@ -269,16 +269,16 @@ export function rank(d: Discovery): number {
 
 /**
  * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
- * (spec/policy/constraints/locations.mu:138)
+ * (spec/policy/constraints/locations.mu:143)
  */
-export function withStickiness(work: Work_): Work_ {
+export function applyStickiness(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '140:20')
+    const resource = itemAt(work2.resources, r, '145:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '142:15')
-      if (work2.options.symmetric || itemAt(resource.scores, h, '143:36') !== null) {
-        work2 = preferOne(work2, r, h, resource.stickiness, 'stickiness')
+      const h = itemAt(resource.active, 0, '147:15')
+      if (work2.options.symmetric || itemAt(resource.scores, h, '148:36') !== null) {
+        work2 = addNodeScore(work2, r, h, resource.stickiness, 'stickiness')
       }
     }
   }

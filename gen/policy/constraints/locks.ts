@@ -3,12 +3,12 @@
 import { alter, first, get, indices, negate, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List } from '../../../src/core/value.ts'
-import { act, plain } from '../../policy/actions/actions.ts'
-import { preferOne } from '../../policy/assign/node-scores.ts'
+import { ensureAction, taskKey } from '../../policy/actions/actions.ts'
+import { addNodeScore } from '../../policy/assign/node-scores.ts'
 import { infinity } from '../../policy/scores.ts'
 import type { Work_ } from '../../policy/state.ts'
 import { numberOf } from '../../policy/unpack/resources.ts'
-import { word } from '../../policy/values.ts'
+import { textValue } from '../../policy/values.ts'
 
 /**
  * Shutdown locks: a resource that was active on a node that shut down cleanly stays stopped until the node returns, instead of
@@ -22,7 +22,7 @@ const { int, itemAt, replaceAt } = partialOps(file)
  * Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
  * (spec/policy/constraints/locks.mu:12)
  */
-export function withLocks(work: Work_): Work_ {
+export function applyShutdownLocks(work: Work_): Work_ {
   let work2: Work_ = work
   const lockLimit = work2.options.shutdownLock
   if (lockLimit !== null) {
@@ -30,7 +30,7 @@ export function withLocks(work: Work_): Work_ {
       const resource = itemAt(work2.resources, r, '15:22')
       const single = resource.sort === 'Primitive' && resource.number === null && resource.bundle === null
       if (single && !resource.device && resource.connects === null) {
-        work2 = withLock(work2, r, lockLimit)
+        work2 = applyShutdownLock(work2, r, lockLimit)
       }
     }
   } else {}
@@ -41,24 +41,27 @@ export function withLocks(work: Work_): Work_ {
  * Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
  * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/constraints/locks.mu:26)
  */
-export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
+export function applyShutdownLock(work: Work_, r: number, lockLimit: number): Work_ {
   const resource = itemAt(work.resources, r, '27:18')
   const since = numberOf(get(resource.meta, '#locked-since')) ?? 0
   const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '29:75')
   const h = first(
     new List<number>(
       indices(work.hosts).items.filter(
-        h2 => word(itemAt(work.hosts, h2, '34:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
+        h2 => textValue(itemAt(work.hosts, h2, '34:23').attributes, '#uname', '') ===
+          textValue(resource.meta, '#locked-to', '')
       ),
     ),
   )
-  if (h !== null) return expired ? act(work, r, plain('ClearHistory'), h, false).work : locked(work, r, h)
+  if (h !== null) return expired
+    ? ensureAction(work, r, taskKey('ClearHistory'), h, false).work
+    : lockToNode(work, r, h)
   const h3 = first(resource.active)
   if (h3 !== null) {
     if (size(resource.active) === 1 &&
-      itemAt(work.hosts, h3, '39:52').shutdown &&
-      !itemAt(work.hosts, h3, '39:83').unclean) {
-      return locked(work, r, h3)
+      itemAt(work.hosts, h3, '40:52').shutdown &&
+      !itemAt(work.hosts, h3, '40:83').unclean) {
+      return lockToNode(work, r, h3)
     }
   }
   {
@@ -66,15 +69,15 @@ export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
   }
 }
 
-/** Bans a resource from all nodes except the one it is locked to. (spec/policy/constraints/locks.mu:47) */
-export function locked(work: Work_, r: number, lockNode: number): Work_ {
+/** Bans a resource from all nodes except the one it is locked to. (spec/policy/constraints/locks.mu:48) */
+export function lockToNode(work: Work_, r: number, lockNode: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '48:3'), { lock: lockNode }), '48:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '49:3'), { lock: lockNode }), '49:3'),
   })
   for (const h of indices(work2.hosts).items) {
     if (h !== lockNode) {
-      work2 = preferOne(work2, r, h, negate(infinity), 'shutdown-lock')
+      work2 = addNodeScore(work2, r, h, negate(infinity), 'shutdown-lock')
     }
   }
   return work2

@@ -3,10 +3,10 @@
 import { alter, emptySet, size, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
-import { eventOn, order, orderTasks, plain, withAction } from '../../policy/actions/actions.ts'
+import { addOrdering, appendAction, findNodeAction, orderTasks, taskKey } from '../../policy/actions/actions.ts'
 import type { Among, Order } from '../../policy/cib.ts'
 import type { Bond, End, Key, Task, Work_ } from '../../policy/state.ts'
-import { score } from '../../policy/values.ts'
+import { scoreValue } from '../../policy/values.ts'
 
 /**
  * Turns ordering constraints into orderings with `OrderingFlag`s. This implements "Specifying the Order in which Resources
@@ -46,61 +46,61 @@ export function inverse(task: Task): Task {
 }
 
 /** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:25) */
-export function withOrder(given2: Work_, o: Order): Work_ {
+export function unpackOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
-  const minRunnable = leastOf(given2, o)
+  const minRunnable = cloneMinOf(given2, o)
   const up = minRunnable === 0
-    ? orderTasks(given2, o.first, first2, o.next, next, forwards(o))
-    : enough(
+    ? orderTasks(given2, o.first, first2, o.next, next, forwardFlags(o))
+    : orderAfterMinRunnable(
         given2,
-        alter(plain('Enough'), { moment: o.name }),
+        alter(taskKey('Enough'), { moment: o.name }),
         minRunnable,
         new List<End>(
-          itemAt(given2.resources, o.first, '35:38').members.items.map(
-            i => Any$({ kind: 'Any', resource: i, key: plain(first2) })
+          itemAt(given2.resources, o.first, '35:42').members.items.map(
+            i => Any$({ kind: 'Any', resource: i, key: taskKey(first2) })
           ),
         ),
-        Any$({ kind: 'Any', resource: o.next, key: plain(next) }),
-        forwards(o),
+        Any$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
+        forwardFlags(o),
       )
-  return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), backwards(o))
+  return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), inverseFlags(o))
 }
 
 /**
  * Adds the ordering between two members of adjacent resource sets, and its inverse.
  * (spec/policy/constraints/orders.mu:43)
  */
-export function withOrderAmong(given2: Work_, among2: Among): Work_ {
+export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
   const o = among2.order
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
-  const up = oneOfSet(
+  const up = orderSetMember(
     given2,
     among2.firstSet,
     among2.neighbours,
     o.first,
     first2,
-    Any$({ kind: 'Any', resource: o.next, key: plain(next) }),
-    forwards(o),
+    Any$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
+    forwardFlags(o),
   )
-  return oneOfSet(
+  return orderSetMember(
     up,
     among2.nextSet,
     among2.neighbours,
     o.next,
     inverse(next),
-    Any$({ kind: 'Any', resource: o.first, key: plain(inverse(first2)) }),
-    backwards(o),
+    Any$({ kind: 'Any', resource: o.first, key: taskKey(inverse(first2)) }),
+    inverseFlags(o),
   )
 }
 
 /**
  * Adds one direction of an ordering between sets. `name` is the ID of a set with require-all=false, of which one member
  * suffices. That applies only to start and promote, not to stop and demote.
- * (spec/policy/constraints/orders.mu:61)
+ * (spec/policy/constraints/orders.mu:69)
  */
-export function oneOfSet(
+export function orderSetMember(
   work: Work_,
   name2: string | null,
   neighbours: boolean,
@@ -110,42 +110,44 @@ export function oneOfSet(
   orderFlags: SortedSet<Bond>,
 ): Work_ {
   if (name2 !== null) {
-    if (rises(task) && size(orderFlags) !== 0) {
-      return enough(
+    if (isStartOrPromote(task) && size(orderFlags) !== 0) {
+      return orderAfterMinRunnable(
         work,
-        alter(plain('OneOfSet'), { moment: name2 }),
+        alter(taskKey('OneOfSet'), { moment: name2 }),
         1,
-        List.of<End>(Any$({ kind: 'Any', resource: r, key: plain(task) })),
+        List.of<End>(Any$({ kind: 'Any', resource: r, key: taskKey(task) })),
         next,
         orderFlags,
       )
     }
   }
   {
-    return neighbours ? order(work, Any$({ kind: 'Any', resource: r, key: plain(task) }), next, orderFlags) : work
+    return neighbours
+      ? addOrdering(work, Any$({ kind: 'Any', resource: r, key: taskKey(task) }), next, orderFlags)
+      : work
   }
 }
 
-/** spec/policy/constraints/orders.mu:75 */
-export function rises(task: Task): boolean {
+/** spec/policy/constraints/orders.mu:90 */
+export function isStartOrPromote(task: Task): boolean {
   return task === 'Start' || task === 'Promote'
 }
 
-/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:78) */
-export function forwards(o: Order): SortedSet<Bond> {
+/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:93) */
+export function forwardFlags(o: Order): SortedSet<Bond> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
     ? Bond$After$OneWay
-    : rises(taskOf(o.firstTask)) ? Bond$After$Implies$Blocks : Bond$After$Implies
+    : isStartOrPromote(taskOf(o.firstTask)) ? Bond$After$Implies$Blocks : Bond$After$Implies
   if (it === 'Optional') return Bond$After
   return Bond$Serial
 }
 
 /**
  * The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
- * (spec/policy/constraints/orders.mu:88)
+ * (spec/policy/constraints/orders.mu:103)
  */
-export function backwards(o: Order): SortedSet<Bond> {
+export function inverseFlags(o: Order): SortedSet<Bond> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
     ? emptySet<Bond>()
     : o.strength === 'Mandatory' ? Bond$After$Implied : Bond$After
@@ -153,21 +155,21 @@ export function backwards(o: Order): SortedSet<Bond> {
 
 /**
  * The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
- * (spec/policy/constraints/orders.mu:94)
+ * (spec/policy/constraints/orders.mu:109)
  */
-export function leastOf(work: Work_, o: Order): number {
-  const resource = itemAt(work.resources, o.first, '95:18')
+export function cloneMinOf(work: Work_, o: Order): number {
+  const resource = itemAt(work.resources, o.first, '110:18')
   if (resource.sort !== 'Clone') {
     return 0
   }
-  return score(resource.meta, 'clone-min', o.requireAll ? 0 : 1)
+  return scoreValue(resource.meta, 'clone-min', o.requireAll ? 0 : 1)
 }
 
 /**
  * Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are.
- * (spec/policy/constraints/orders.mu:101)
+ * (spec/policy/constraints/orders.mu:116)
  */
-export function enough(
+export function orderAfterMinRunnable(
   given2: Work_,
   key: Key,
   minRunnable: number,
@@ -175,18 +177,18 @@ export function enough(
   next: End,
   orderFlags: SortedSet<Bond>,
 ): Work_ {
-  const a = eventOn(given2, key, null) ?? size(given2.actions)
-  let work: Work_ = a < size(given2.actions) ? given2 : withAction(given2, null, key, null, true)
+  const a = findNodeAction(given2, key, null) ?? size(given2.actions)
+  let work: Work_ = a < size(given2.actions) ? given2 : appendAction(given2, null, key, null, true)
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '104:22'), { pseudo: true, least: minRunnable }),
-      '104:3',
+      alter(itemAt(work.actions, a, '126:22'), { pseudo: true, least: minRunnable }),
+      '126:3',
     ),
   })
   for (const first2 of firsts.items) {
-    work = order(work, first2, Done$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
+    work = addOrdering(work, first2, Done$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
   }
-  return order(work, Done$({ kind: 'Done', action: a }), next, union(orderFlags, Bond$Blocks))
+  return addOrdering(work, Done$({ kind: 'Done', action: a }), next, union(orderFlags, Bond$Blocks))
 }

@@ -60,7 +60,7 @@ const Pair$ = maker<Pair>('one', 'oneSet', 'other', 'otherSet')
  * The pairs of a colocation: each member of a sequential set depends on the previous member, and each set on the next set.
  * (spec/policy/constraints/sets.mu:12)
  */
-export function together(sets: List<Members>): List<Pair> {
+export function colocatedPairs(sets: List<Members>): List<Pair> {
   let all: List<Pair> = List.of<Pair>()
   for (const s of indices(sets).items) {
     const names = itemAt(sets, s, '15:17').names

@@ -4,12 +4,12 @@ import { alter, append, get, negate, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker } from '../../../src/core/value.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { prefer } from '../../policy/assign/node-scores.ts'
+import { addScore } from '../../policy/assign/node-scores.ts'
 import type { Ticket } from '../../policy/cib.ts'
-import { promotionHeld } from '../../policy/constraints/unowned.ts'
+import { unownedForbidsPromotion } from '../../policy/constraints/unowned.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Work_, promoted, unknown_ } from '../../policy/state.ts'
-import { lost } from '../../policy/unpack/remotes.ts'
+import { markUnclean } from '../../policy/unpack/remotes.ts'
 
 /**
  * Applies ticket constraints: a resource may run, or be promoted, only while its ticket is granted to this site. This implements
@@ -25,7 +25,7 @@ const TicketLost$ = maker<Cause>('kind')
  * The effective loss-policy. The default is demote for the promoted role, and otherwise stop. Without fencing, fence becomes
  * stop. (spec/policy/constraints/tickets.mu:13)
  */
-export function lossOf(work: Work_, t: Ticket): string {
+export function lossPolicyOf(work: Work_, t: Ticket): string {
   if (t.loss === 'fence') {
     return work.options.fencing ? 'fence' : 'stop'
   }
@@ -46,9 +46,9 @@ export function usable(work: Work_, t: Ticket): boolean {
 }
 
 /** spec/policy/constraints/tickets.mu:23 */
-export function withTicket(given2: Work_, t: Ticket): Work_ {
+export function applyTicket(given2: Work_, t: Ticket): Work_ {
   const work = alter(given2, { tickets: append(given2.tickets, t) })
-  return usable(work, t) ? work : without_(work, t.resource, t)
+  return usable(work, t) ? work : applyTicketLoss(work, t.resource, t)
 }
 
 /**
@@ -56,34 +56,34 @@ export function withTicket(given2: Work_, t: Ticket): Work_ {
  * Otherwise the resource is banned, unless only its promotion depends on the ticket.
  * (spec/policy/constraints/tickets.mu:30)
  */
-export function without_(work: Work_, r: number, t: Ticket): Work_ {
+export function applyTicketLoss(work: Work_, r: number, t: Ticket): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       const resource = itemAt(work2.resources, r, '31:18')
       if (size(resource.members) !== 0) {
         for (const m of resource.members.items) {
-          work2 = without_(work2, m, t)
+          work2 = applyTicketLoss(work2, m, t)
         }
         return work2
       }
-      const loss = lossOf(work2, t)
+      const loss = lossPolicyOf(work2, t)
       if (granted(work2, t) || size(resource.active) === 0) {
-        work2 = t.role !== promoted || loss === 'stop' ? prefer(work2, r, null, negate(infinity), t.ticket) : work2
+        work2 = t.role !== promoted || loss === 'stop' ? addScore(work2, r, null, negate(infinity), t.ticket) : work2
         return work2
       }
       const concerned = t.role === unknown_ || t.role === resource.role
       if (loss === 'stop') {
-        work2 = prefer(work2, r, null, negate(infinity), t.ticket)
+        work2 = addScore(work2, r, null, negate(infinity), t.ticket)
       } else if (loss === 'demote') {
         if (t.role !== promoted) {
-          work2 = prefer(work2, r, null, negate(infinity), t.ticket)
+          work2 = addScore(work2, r, null, negate(infinity), t.ticket)
         }
       } else if (loss === 'fence') {
         if (concerned) {
-          work2 = prefer(work2, r, null, negate(infinity), t.ticket)
+          work2 = addScore(work2, r, null, negate(infinity), t.ticket)
           for (const h of resource.active.items) {
-            work2 = lost(work2, h, TicketLost$({ kind: 'TicketLost' }))
+            work2 = markUnclean(work2, h, TicketLost$({ kind: 'TicketLost' }))
           }
         }
       } else {
@@ -113,7 +113,7 @@ export function without_(work: Work_, r: number, t: Ticket): Work_ {
 }
 
 /** Whether a ticket forbids the promotion of all instances of a clone. (spec/policy/constraints/tickets.mu:63) */
-export function withoutPromotion(work: Work_, clone: number): boolean {
-  return promotionHeld(work, clone) ||
+export function ticketForbidsPromotion(work: Work_, clone: number): boolean {
+  return unownedForbidsPromotion(work, clone) ||
     work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))
 }

@@ -4,7 +4,7 @@ import { append, concat, has, includes, keysOf, negate, size } from '../../../sr
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../../src/core/value.ts'
-import { prefer } from '../../policy/assign/node-scores.ts'
+import { addScore } from '../../policy/assign/node-scores.ts'
 import { type Cib, type Ticket, TicketShape } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Resource, type Work_, promoted, topOf } from '../../policy/state.ts'
@@ -71,7 +71,7 @@ export function oppositesIn(cib: Cib): List<Opposites> {
 export function subjectsOf(work: Work_, t: Ticket): List<number> {
   return new List<number>(
     itemAt(work.namesakes, t.resource, '35:15').items.filter(
-      r => itemAt(work.resources, r, '35:48').entry === t.resource
+      r => itemAt(work.resources, r, '35:55').entry === t.resource
     ),
   )
 }
@@ -120,20 +120,20 @@ export function waitingIn(work: Work_): List<Ticket> {
 
 /**
  * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
- * deadline, so it never causes fencing or a freeze. (spec/policy/constraints/unowned.mu:58)
+ * deadline, so it never causes fencing or a freeze. (spec/policy/constraints/unowned.mu:59)
  */
-export function withUnowned(work: Work_): Work_ {
+export function applyUnownedTickets(work: Work_): Work_ {
   let work2: Work_ = work
   for (const t of excludedIn(work2.cib).items.filter(u => u.role !== promoted || u.loss === 'stop')) {
     for (const r of leavesOf(work2, subjectsOf(work2, t)).items) {
-      work2 = prefer(work2, r, null, negate(infinity), 'it depends on not owning a ticket that is granted')
+      work2 = addScore(work2, r, null, negate(infinity), 'it depends on not owning a ticket that is granted')
     }
   }
   for (const t2 of waitingIn(work2).items.filter(w => w.role !== promoted)) {
     for (const r2 of leavesOf(work2, subjectsOf(work2, t2)).items.filter(
-      i => size(itemAt(work2.resources, i, '69:13').active) === 0
+      i => size(itemAt(work2.resources, i, '70:13').active) === 0
     )) {
-      work2 = prefer(work2, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
+      work2 = addScore(work2, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
     }
   }
   return work2
@@ -141,11 +141,11 @@ export function withUnowned(work: Work_): Work_ {
 
 /**
  * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
- * (spec/policy/constraints/unowned.mu:77)
+ * (spec/policy/constraints/unowned.mu:78)
  */
-export function promotionHeld(work: Work_, clone: number): boolean {
+export function unownedForbidsPromotion(work: Work_, clone: number): boolean {
   const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(
-    r => itemAt(work.resources, r, '78:58').role === promoted
+    r => itemAt(work.resources, r, '79:58').role === promoted
   )
   return concat(excludedIn(work.cib), anyPromoted ? List.of<Ticket>() : waitingIn(work)).items.some(
     t => t.role === promoted &&

@@ -4,7 +4,7 @@ import { alter, given, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../../src/core/value.ts'
-import { latest } from '../../policy/actions/actions.ts'
+import { latestAction } from '../../policy/actions/actions.ts'
 import { type Task, WorkShape, type Work_ } from '../../policy/state.ts'
 import { cloneIn, containers } from '../../policy/unpack/replicas.ts'
 
@@ -50,7 +50,7 @@ const Seen$ = maker<Seen>('work', 'flags')
  * The task whose completion a pseudo-action marks, such as `Start` for `Running`.
  * (spec/policy/graph/collective-flags.mu:13)
  */
-export function begun(task: Task): Task {
+export function taskCompletedBy(task: Task): Task {
   if (task === 'Running') return 'Start'
   if (task === 'Stopped') return 'Stop'
   if (task === 'Promoted') return 'Promote'
@@ -60,60 +60,60 @@ export function begun(task: Task): Task {
 
 /** The task of member `r` that corresponds to a task of its parent. (spec/policy/graph/collective-flags.mu:22) */
 export function ownTask(work: Work_, r: number, task: Task): Task {
-  return size(itemAt(work.resources, r, '22:55').members) === 0 ? begun(task) : task
+  return size(itemAt(work.resources, r, '23:6').members) === 0 ? taskCompletedBy(task) : task
 }
 
-/** The flags stored in the action itself. (spec/policy/graph/collective-flags.mu:25) */
-export function raw(work: Work_, a: number): Flags {
-  const action = itemAt(work.actions, a, '26:16')
+/** The flags stored in the action itself. (spec/policy/graph/collective-flags.mu:26) */
+export function storedFlags(work: Work_, a: number): Flags {
+  const action = itemAt(work.actions, a, '27:16')
   return Flags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
 }
 
 /**
  * The effective flags of an action, on one node or, with None, on any.
- * (spec/policy/graph/collective-flags.mu:31)
+ * (spec/policy/graph/collective-flags.mu:32)
  */
-export function flagsOf(work: Work_, a: number, node: number | null): Seen {
+export function effectiveFlags(work: Work_, a: number, node: number | null): Seen {
   return nested(
     () => {
-      const r = itemAt(work.actions, a, '31:58').resource
-      if (r === null) return Seen$({ work, flags: raw(work, a) })
-      const it = itemAt(work.resources, r, '33:20').sort
-      if (it === 'Primitive') return Seen$({ work, flags: raw(work, a) })
-      if (it === 'Group') return ofGroup(work, a, r, node)
-      if (it === 'Clone') return ofClone(work, a, itemAt(work.resources, r, '36:31').members, node)
-      return ofClone(work, a, doers(work, a, r), node)
+      const r = itemAt(work.actions, a, '32:82').resource
+      if (r === null) return Seen$({ work, flags: storedFlags(work, a) })
+      const it = itemAt(work.resources, r, '34:20').sort
+      if (it === 'Primitive') return Seen$({ work, flags: storedFlags(work, a) })
+      if (it === 'Group') return groupFlags(work, a, r, node)
+      if (it === 'Clone') return cloneFlags(work, a, itemAt(work.resources, r, '37:34').members, node)
+      return cloneFlags(work, a, performingInstances(work, a, r), node)
     },
-    '31:1',
+    '32:1',
   )
 }
 
 /**
  * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
- * if it marks completion and a member's action is unrunnable. (spec/policy/graph/collective-flags.mu:43)
+ * if it marks completion and a member's action is unrunnable. (spec/policy/graph/collective-flags.mu:44)
  */
-export function ofGroup(given2: Work_, a: number, r: number, node: number | null): Seen {
+export function groupFlags(given2: Work_, a: number, r: number, node: number | null): Seen {
   let work: Work_ = given2
-  const task = itemAt(work.actions, a, '45:14').task
+  const task = itemAt(work.actions, a, '46:14').task
   let flags: Flags = Flags$({ optional: true, runnable: true, migratable: false })
-  for (const m of itemAt(work.resources, r, '47:12').members.items) {
+  for (const m of itemAt(work.resources, r, '48:12').members.items) {
     const own = ownTask(work, m, task)
-    const b = latest(work, m, own, node)
+    const b = latestAction(work, m, own, node)
     if (b !== null) {
-      const action = itemAt(work.actions, b, '51:22')
+      const action = itemAt(work.actions, b, '52:22')
       if (!action.optional) {
         flags = alter(flags, { optional: false })
-        if (itemAt(work.actions, a, '54:14').optional) {
+        if (itemAt(work.actions, a, '55:14').optional) {
           work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '54:41'), { optional: false }), '54:41'),
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '55:41'), { optional: false }), '55:41'),
           })
         }
       }
       if (own !== task && flags.runnable && !action.runnable) {
         flags = alter(flags, { runnable: false })
-        if (itemAt(work.actions, a, '58:14').runnable) {
+        if (itemAt(work.actions, a, '59:14').runnable) {
           work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '58:41'), { runnable: false }), '58:41'),
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '59:41'), { runnable: false }), '59:41'),
           })
         }
       }
@@ -128,14 +128,14 @@ export function ofGroup(given2: Work_, a: number, r: number, node: number | null
 
 /**
  * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
- * (spec/policy/graph/collective-flags.mu:70)
+ * (spec/policy/graph/collective-flags.mu:71)
  */
-export function doers(work: Work_, a: number, bundle: number): List<number> {
-  const task = begun(itemAt(work.actions, a, '71:20').task)
+export function performingInstances(work: Work_, a: number, bundle: number): List<number> {
+  const task = taskCompletedBy(itemAt(work.actions, a, '72:30').task)
   const clone = cloneIn(work, bundle)
   if (clone !== null) {
     if (task !== 'Start' && task !== 'Stop') {
-      return itemAt(work.resources, clone, '73:57').members
+      return itemAt(work.resources, clone, '74:57').members
     }
   }
   {
@@ -145,71 +145,71 @@ export function doers(work: Work_, a: number, bundle: number): List<number> {
 
 /**
  * A clone's action is required if any instance's is, and runnable if any instance's is.
- * (spec/policy/graph/collective-flags.mu:79)
+ * (spec/policy/graph/collective-flags.mu:80)
  */
-export function ofClone(given2: Work_, a: number, members: List<number>, node: number | null): Seen {
+export function cloneFlags(given2: Work_, a: number, members: List<number>, node: number | null): Seen {
   return nested(
     () => {
       let work: Work_ = given2
-      const action = itemAt(work.actions, a, '81:16')
-      const task = ownTask(work, itemAt(members, 0, '82:28'), action.key.about ?? action.task)
+      const action = itemAt(work.actions, a, '82:16')
+      const task = ownTask(work, itemAt(members, 0, '83:28'), action.key.about ?? action.task)
       let anyRunnable: boolean = false as boolean
       let optional: boolean = true as boolean
       for (const i of members.items) {
-        const at2: number | null = (size(itemAt(work.resources, i, '86:17').members) === 0
+        const at2: number | null = (size(itemAt(work.resources, i, '87:17').members) === 0
           ? node
           : null) as number | null
-        const b = latest(work, i, task, at2)
+        const b = latestAction(work, i, task, at2)
         if (b !== null) {
-          const effective = flagsOf(work, b, node)
+          const effective = effectiveFlags(work, b, node)
           work = effective.work
           if (!effective.flags.optional) {
             optional = false as boolean
-            if (itemAt(work.actions, a, '92:12').optional) {
+            if (itemAt(work.actions, a, '93:12').optional) {
               work = alter(work, {
                 actions: replaceAt(
                   work.actions,
                   a,
-                  alter(itemAt(work.actions, a, '92:39'), { optional: false }),
-                  '92:39',
+                  alter(itemAt(work.actions, a, '93:39'), { optional: false }),
+                  '93:39',
                 ),
               })
             }
           }
           anyRunnable = anyRunnable || effective.flags.runnable
-          if (anyRunnable && !optional && itemAt(work.resources, i, '96:43').sort === 'Primitive') {
+          if (anyRunnable && !optional && itemAt(work.resources, i, '97:43').sort === 'Primitive') {
             return Seen$({ work, flags: Flags$({ optional: false, runnable: true, migratable: false }) })
           }
         } else {}
       }
-      if (!anyRunnable && node === null && itemAt(work.actions, a, '101:43').runnable) {
+      if (!anyRunnable && node === null && itemAt(work.actions, a, '102:43').runnable) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '102:5'), { runnable: false }), '102:5'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '103:5'), { runnable: false }), '103:5'),
         })
       }
       return Seen$({ work, flags: Flags$({ optional, runnable: anyRunnable, migratable: false }) })
     },
-    '79:1',
+    '80:1',
   )
 }
 
 /**
  * The flags of an action as an ordering sees them on `node`. A clone's action is runnable if it is runnable on any node.
- * (spec/policy/graph/collective-flags.mu:108)
+ * (spec/policy/graph/collective-flags.mu:109)
  */
-export function flagsFor(work: Work_, a: number, node: number | null): Seen {
-  const all = flagsOf(work, a, null)
+export function flagsForOrdering(work: Work_, a: number, node: number | null): Seen {
+  const all = effectiveFlags(work, a, null)
   const clone: boolean = given(
-    itemAt(work.actions, a, '110:21').resource,
+    itemAt(work.actions, a, '111:21').resource,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '111:16').sort === 'Clone' ||
-            itemAt(work.resources, it, '111:51').sort === 'Bundle'
+        ? itemAt(work.resources, it, '112:16').sort === 'Clone' ||
+            itemAt(work.resources, it, '112:54').sort === 'Bundle'
         : false,
   )
   if (node === null || !clone) {
     return all
   }
-  const here = flagsOf(all.work, a, node)
+  const here = effectiveFlags(all.work, a, node)
   return Seen$({ work: here.work, flags: alter(here.flags, { runnable: here.flags.runnable || all.flags.runnable }) })
 }

@@ -4,11 +4,11 @@ import { append, concat, emptySet, has, indices, intersect, size, union, without
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
-import { type Subject, plain, subject, those, tie } from '../../policy/actions/actions.ts'
-import { letIn } from '../../policy/actions/unfencing.ts'
-import { compatible } from '../../policy/assign/assignment.ts'
-import { inverse, rises } from '../../policy/constraints/orders.ts'
-import { several } from '../../policy/graph/ordering-flags.ts'
+import { type Subject, findActions, relate, subject, taskKey } from '../../policy/actions/actions.ts'
+import { unfencingKey } from '../../policy/actions/unfencing.ts'
+import { compatibleInstance } from '../../policy/assign/assignment.ts'
+import { inverse, isStartOrPromote } from '../../policy/constraints/orders.ts'
+import { hasInstances } from '../../policy/graph/ordering-flags.ts'
 import { actionsAt } from '../../policy/graph/relations.ts'
 import { type Bond, BondShape, type Tie, type Work_, topOf, unknown_ } from '../../policy/state.ts'
 import { interleaved } from '../../policy/unpack/resources.ts'
@@ -46,7 +46,7 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 
 /** spec/policy/graph/probe-orderings.mu:17 */
 export function probesOf(work: Work_, r: number): List<number> {
-  return those(work, r, plain('Monitor'), null)
+  return findActions(work, r, taskKey('Monitor'), null)
 }
 
 /**
@@ -54,7 +54,7 @@ export function probesOf(work: Work_, r: number): List<number> {
  * because most of them concern actions that turn out to be optional.
  * (spec/policy/graph/probe-orderings.mu:21)
  */
-export function cautions(work: Work_): List<Caution> {
+export function collectProbeOrderings(work: Work_): List<Caution> {
   if (!work.options.probes) {
     return List.of<Caution>()
   }
@@ -62,7 +62,7 @@ export function cautions(work: Work_): List<Caution> {
   let all: List<Caution> = List.of<Caution>()
   if (work.resources.items.some(r2 => size(r2.active) !== 0)) {
     for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '26:48'))) {
-      for (const a of restartsBy(work, r4).items) {
+      for (const a of restartsCausedBy(work, r4).items) {
         all = append(all, Caution$({ resource: r4, action: a, bonds: Bond$After }))
       }
     }
@@ -102,26 +102,26 @@ export function isOwn(work: Work_, r: number, next: Subject): boolean {
  * The stops and demotions of other primitives that a start of `r` could cause through orderings.
  * (spec/policy/graph/probe-orderings.mu:51)
  */
-export function restartsBy(work: Work_, r: number): List<number> {
+export function restartsCausedBy(work: Work_, r: number): List<number> {
   let frontier: SortedSet<number> = emptySet<number>()
   for (const p of probesOf(work, r).items) {
     frontier = union(
       frontier,
-      setOf<number>(itemAt(work.after, p, '53:84').items.map(t => itemAt(work.ties, t, '53:57').next)),
+      setOf<number>(itemAt(work.after, p, '54:62').items.map(t => itemAt(work.ties, t, '54:30').next)),
     )
   }
   let seen: SortedSet<number> = frontier
   const limit = size(work.actions)
   for (let turn = 0; size(frontier) !== 0; turn++) {
-    round(turn, limit, '55:3')
+    round(turn, limit, '57:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const a of frontier.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.after, a, '58:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '58:86'))).map(
-            t2 => itemAt(work.ties, t2, '58:24').next
-          ),
+          itemAt(work.after, a, '61:50').items.filter(
+            t2 => propagatesRestart(work, r, itemAt(work.ties, t2, '61:97'))
+          ).map(t2 => itemAt(work.ties, t2, '61:18').next),
         ),
       )
     }
@@ -130,15 +130,17 @@ export function restartsBy(work: Work_, r: number): List<number> {
   }
   let all: List<number> = List.of<number>()
   for (const a2 of seen.items) {
-    const task = itemAt(work.actions, a2, '65:16').task
-    const s = itemAt(work.actions, a2, '66:8').resource
+    const task = itemAt(work.actions, a2, '68:16').task
+    const s = itemAt(work.actions, a2, '69:8').resource
     matched: {
       if (s !== null) {
-        if (s !== r && itemAt(work.resources, s, '66:59').sort === 'Primitive' && rises(task)) {
+        if (s !== r && itemAt(work.resources, s, '71:11').sort === 'Primitive' && isStartOrPromote(task)) {
           all = concat(
             all,
             new List<number>(
-              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '67:85').pseudo),
+              findActions(work, s, taskKey(inverse(task)), null).items.filter(
+                b => !itemAt(work.actions, b, '73:93').pseudo
+              ),
             ),
           )
           break matched
@@ -154,41 +156,41 @@ export function restartsBy(work: Work_, r: number): List<number> {
 
 /**
  * Whether a restart propagates along a relation: through `FirstImpliesThen`, or from a collective resource to a member.
- * (spec/policy/graph/probe-orderings.mu:74)
+ * (spec/policy/graph/probe-orderings.mu:80)
  */
-export function drags(work: Work_, r: number, relation: Tie): boolean {
+export function propagatesRestart(work: Work_, r: number, relation: Tie): boolean {
   if (has(relation.bonds, 'Implies')) {
     return true
   }
-  const collective = itemAt(work.actions, relation.first, '76:20').resource ?? -1
-  const member = itemAt(work.actions, relation.next, '77:16').resource ?? -1
+  const collective = itemAt(work.actions, relation.first, '82:20').resource ?? -1
+  const member = itemAt(work.actions, relation.next, '83:16').resource ?? -1
   if (member < 0 ||
-    itemAt(work.resources, member, '79:8').parent !== collective ||
-    itemAt(work.resources, r, '80:8').parent === collective ||
-    several(work, member)) {
+    itemAt(work.resources, member, '85:8').parent !== collective ||
+    itemAt(work.resources, r, '86:8').parent === collective ||
+    hasInstances(work, member)) {
     return false
   }
-  return !several(work, collective) ||
+  return !hasInstances(work, collective) ||
     !interleaved(work, collective) ||
-    compatible(work, r, collective, unknown_, false) === member
+    compatibleInstance(work, r, collective, unknown_, false) === member
 }
 
 /**
  * Adds the collected orderings for the actions that are required or marked `alwaysInGraph`.
- * (spec/policy/graph/probe-orderings.mu:91)
+ * (spec/policy/graph/probe-orderings.mu:97)
  */
-export function withCautions(work: Work_, all: List<Caution>): Work_ {
+export function addProbeOrderings(work: Work_, all: List<Caution>): Work_ {
   let work2: Work_ = work
   for (const c of all.items) {
-    const next = itemAt(work2.actions, c.action, '93:16')
+    const next = itemAt(work2.actions, c.action, '99:16')
     if (!next.optional || next.shown) {
       for (const p of probesOf(work2, c.resource).items) {
-        const onOtherNode = next.host !== null && next.host !== itemAt(work2.actions, p, '96:62').host
+        const onOtherNode = next.host !== null && next.host !== itemAt(work2.actions, p, '102:62').host
         const needless: boolean = (onOtherNode
           ? next.task === 'Shutdown' || has(c.bonds, 'SameNode')
-          : same(next.key, letIn)) as boolean
+          : same(next.key, unfencingKey)) as boolean
         if (!needless) {
-          work2 = tie(work2, p, c.action, c.bonds)
+          work2 = relate(work2, p, c.action, c.bonds)
         }
       }
     }
@@ -198,21 +200,22 @@ export function withCautions(work: Work_, all: List<Caution>): Work_ {
 
 /**
  * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
- * (spec/policy/graph/probe-orderings.mu:105)
+ * (spec/policy/graph/probe-orderings.mu:112)
  */
-export function withoutBlindStarts(work: Work_): Work_ {
+export function blockUnprobedInstances(work: Work_): Work_ {
   let work2: Work_ = work
   for (const p of indices(work2.actions).items.filter(
-    a => !itemAt(work2.actions, a, '109:15').runnable && same(itemAt(work2.actions, a, '109:44').key, plain('Monitor'))
+    a => !itemAt(work2.actions, a, '116:15').runnable &&
+      same(itemAt(work2.actions, a, '116:44').key, taskKey('Monitor'))
   )) {
-    const clone = topOf(work2, itemAt(work2.actions, p, '111:29').resource ?? 0)
-    if (itemAt(work2.resources, clone, '112:8').sort === 'Clone' &&
-      size(itemAt(work2.resources, clone, '112:48').active) !== 0) {
-      for (const i2 of itemAt(work2.resources, clone, '113:28').members.items.filter(
-        i => size(itemAt(work2.resources, i, '113:64').active) === 0
+    const clone = topOf(work2, itemAt(work2.actions, p, '118:29').resource ?? 0)
+    if (itemAt(work2.resources, clone, '119:8').sort === 'Clone' &&
+      size(itemAt(work2.resources, clone, '119:51').active) !== 0) {
+      for (const i2 of itemAt(work2.resources, clone, '120:28').members.items.filter(
+        i => size(itemAt(work2.resources, i, '120:64').active) === 0
       )) {
-        for (const a2 of those(work2, i2, plain('Start'), null).items) {
-          work2 = tie(work2, p, a2, Bond$After$Blocks)
+        for (const a2 of findActions(work2, i2, taskKey('Start'), null).items) {
+          work2 = relate(work2, p, a2, Bond$After$Blocks)
         }
       }
     }

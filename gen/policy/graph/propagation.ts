@@ -18,12 +18,20 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
-import { above, latest, plain, those, tie } from '../../policy/actions/actions.ts'
-import { notice, over } from '../../policy/actions/notifications.ts'
-import { blockFollowers } from '../../policy/graph/action-updates.ts'
-import { begun, flagsFor, raw } from '../../policy/graph/collective-flags.ts'
-import { byBonds } from '../../policy/graph/ordering-flags.ts'
-import { type Action, ActionShape, type Bond, type Task, WorkShape, type Work_, placeOf } from '../../policy/state.ts'
+import { findActions, hasAncestor, latestAction, relate, taskKey } from '../../policy/actions/actions.ts'
+import { completionOf, notifyKey } from '../../policy/actions/notifications.ts'
+import { blockDependents } from '../../policy/graph/action-updates.ts'
+import { flagsForOrdering, storedFlags, taskCompletedBy } from '../../policy/graph/collective-flags.ts'
+import { applyOrderingFlags } from '../../policy/graph/ordering-flags.ts'
+import {
+  type Action,
+  ActionShape,
+  type Bond,
+  type Task,
+  WorkShape,
+  type Work_,
+  assignedNodeOf,
+} from '../../policy/state.ts'
 
 /**
  * Propagates action flags along the ordering relations (`ActionRelation`s) to a fixed point. This is Pacemaker's update of actions
@@ -60,18 +68,18 @@ const Bond$After = setOf<Bond>(['After'])
  * The flags of relations from a clone's pseudo-action to an instance's action. `fromInstanceFlags` has those of the opposite
  * direction.
  */
-export const opening: SortedSet<Bond> = Bond$After$Blocks$ShowsFirst
+export const toInstanceFlags: SortedSet<Bond> = Bond$After$Blocks$ShowsFirst
 
-export const closing: SortedSet<Bond> = Bond$After$ShowsNext
+export const fromInstanceFlags: SortedSet<Bond> = Bond$After$ShowsNext
 
 /**
  * Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
  * (spec/policy/graph/propagation.mu:13)
  */
-export function settled(work: Work_): Work_ {
+export function propagateActionFlags(work: Work_): Work_ {
   let work2: Work_ = work
   for (const a of reverse(indices(work2.actions)).items) {
-    work2 = blockFollowers(work2, a)
+    work2 = blockDependents(work2, a)
   }
   work2 = alter(work2, { moved: List.of<number>() })
   let stack: List<number> = indices(work2.actions)
@@ -85,7 +93,7 @@ export function settled(work: Work_): Work_ {
     const a2 = itemAt(stack, left, '23:13')
     if (itemAt(waiting, a2, '24:8') && size(itemAt(work2.before, a2, '24:23')) !== 0) {
       waiting = replaceAt(waiting, a2, false, '25:7')
-      const updated = sweep(work2, a2, stable)
+      const updated = applyPredecessors(work2, a2, stable)
       work2 = updated.work
       stable = updated.calm
       for (const b of (size(work2.moved) === 0
@@ -93,7 +101,7 @@ export function settled(work: Work_): Work_ {
         : concat(List.of<number>(a2), reverse(work2.moved))).items) {
         for (const c of append(
           reverse(
-            new List<number>(itemAt(work2.after, b, '30:61').items.map(t => itemAt(work2.ties, t, '30:34').next)),
+            new List<number>(itemAt(work2.after, b, '30:66').items.map(t => itemAt(work2.ties, t, '30:34').next)),
           ),
           b,
         ).items) {
@@ -113,8 +121,8 @@ export function settled(work: Work_): Work_ {
 }
 
 /** spec/policy/graph/propagation.mu:43 */
-export function update(given2: Work_, next: number): Work_ {
-  return sweep(given2, next, emptyMap<number, List<Action>>()).work
+export function updateAction(given2: Work_, next: number): Work_ {
+  return applyPredecessors(given2, next, emptyMap<number, List<Action>>()).work
 }
 
 /**
@@ -122,32 +130,32 @@ export function update(given2: Work_, next: number): Work_ {
  * flags for each would take quadratic time, so that is skipped while `isStable` holds.
  * (spec/policy/graph/propagation.mu:50)
  */
-export function sweep(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
+export function applyPredecessors(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
   if (itemAt(given2.actions, next, '51:6').least > 0) {
-    return Swept$({ work: counted(given2, next), calm: known })
+    return Swept$({ work: updateMinRunnable(given2, next), calm: known })
   }
   let work: Work_ = given2
   let stable: SortedMap<number, List<Action>> = known
-  for (const t of reverse(itemAt(work.before, next, '54:20')).items) {
-    const relation = itemAt(work.ties, t, '55:20')
-    const pseudoAction = shownBy(work, t) ?? -1
+  for (const t of reverse(itemAt(work.before, next, '56:20')).items) {
+    const relation = itemAt(work.ties, t, '57:20')
+    const pseudoAction = clonePseudoActionOf(work, t) ?? -1
     const cached = pseudoAction >= 0 &&
-      itemAt(work.actions, pseudoAction, '57:40').optional &&
+      itemAt(work.actions, pseudoAction, '60:29').optional &&
       same(get(stable, pseudoAction), work.actions)
-    if (cached || pseudoAction >= 0 && isCalm(work, pseudoAction)) {
-      if (!cached && itemAt(work.actions, pseudoAction, '59:25').optional) {
+    if (cached || pseudoAction >= 0 && isStable(work, pseudoAction)) {
+      if (!cached && itemAt(work.actions, pseudoAction, '62:25').optional) {
         stable = put(stable, pseudoAction, work.actions)
       }
-      work = byBonds(
+      work = applyOrderingFlags(
         work,
         relation.first,
         next,
         relation.bonds,
-        alter(raw(work, relation.first), { runnable: true }),
-        raw(work, next),
+        alter(storedFlags(work, relation.first), { runnable: true }),
+        storedFlags(work, next),
       )
     } else {
-      work = byTie(work, t)
+      work = applyRelation(work, t)
     }
   }
   return Swept$({ work, calm: stable })
@@ -155,84 +163,84 @@ export function sweep(given2: Work_, next: number, known: SortedMap<number, List
 
 /**
  * If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `toInstanceFlags` or
- * `fromInstanceFlags` flags, returns the pseudo-action. (spec/policy/graph/propagation.mu:75)
+ * `fromInstanceFlags` flags, returns the pseudo-action. (spec/policy/graph/propagation.mu:85)
  */
-export function shownBy(work: Work_, t: number): number | null {
-  const relation = itemAt(work.ties, t, '76:18')
+export function clonePseudoActionOf(work: Work_, t: number): number | null {
+  const relation = itemAt(work.ties, t, '86:18')
   if (has(relation.bonds, 'ShowsFirst') &&
-    subset(relation.bonds, opening) &&
+    subset(relation.bonds, toInstanceFlags) &&
     isOfInstance(work, relation.next, relation.first)) {
     return relation.first
   }
   const closes = has(relation.bonds, 'ShowsNext') &&
-    subset(relation.bonds, closing) &&
+    subset(relation.bonds, fromInstanceFlags) &&
     isOfInstance(work, relation.first, relation.next)
   return closes ? relation.next : null
 }
 
-/** spec/policy/graph/propagation.mu:84 */
+/** spec/policy/graph/propagation.mu:99 */
 export function isOfInstance(work: Work_, a: number, pseudoAction: number): boolean {
-  const r = itemAt(work.actions, a, '85:11').resource ?? -1
-  const clone = itemAt(work.actions, pseudoAction, '86:15').resource ?? -1
+  const r = itemAt(work.actions, a, '100:11').resource ?? -1
+  const clone = itemAt(work.actions, pseudoAction, '101:15').resource ?? -1
   return r >= 0 &&
     clone >= 0 &&
-    itemAt(work.resources, r, '90:11').sort === 'Primitive' &&
-    itemAt(work.resources, r, '91:11').parent === clone &&
-    itemAt(work.resources, clone, '92:11').sort === 'Clone'
+    itemAt(work.resources, r, '105:11').sort === 'Primitive' &&
+    itemAt(work.resources, r, '106:11').parent === clone &&
+    itemAt(work.resources, clone, '107:11').sort === 'Clone'
 }
 
 /**
  * Whether `flagsForOrdering` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any
- * node. (spec/policy/graph/propagation.mu:97)
+ * node. (spec/policy/graph/propagation.mu:112)
  */
-export function isCalm(work: Work_, pseudoAction: number): boolean {
-  const action = itemAt(work.actions, pseudoAction, '98:16')
-  const members = itemAt(work.resources, action.resource ?? 0, '99:17').members
-  const task = begun(action.key.about ?? action.task)
+export function isStable(work: Work_, pseudoAction: number): boolean {
+  const action = itemAt(work.actions, pseudoAction, '113:16')
+  const members = itemAt(work.resources, action.resource ?? 0, '114:17').members
+  const task = taskCompletedBy(action.key.about ?? action.task)
   const becomesRequired = action.optional &&
     members.items.some(
-      i => itemAt(work.acts, i, '103:44').items.some(
-        b => itemAt(work.actions, b, '103:58').task === task && !itemAt(work.actions, b, '103:95').optional
+      i => itemAt(work.acts, i, '119:21').items.some(
+        b => itemAt(work.actions, b, '119:46').task === task && !itemAt(work.actions, b, '119:83').optional
       )
     )
   return !becomesRequired && members.items.some(i2 => canDo(work, i2, task))
 }
 
-/** spec/policy/graph/propagation.mu:107 */
+/** spec/policy/graph/propagation.mu:123 */
 export function canDo(work: Work_, r: number, task: Task): boolean {
-  const a = latest(work, r, task, null)
-  if (a !== null) return itemAt(work.actions, a, '108:14').runnable
+  const a = latestAction(work, r, task, null)
+  if (a !== null) return itemAt(work.actions, a, '124:14').runnable
   return false
 }
 
 /**
  * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `least` predecessors are.
- * (spec/policy/graph/propagation.mu:113)
+ * (spec/policy/graph/propagation.mu:129)
  */
-export function counted(given2: Work_, next: number): Work_ {
+export function updateMinRunnable(given2: Work_, next: number): Work_ {
   let work: Work_ = given2
   let ready: number = 0
-  for (const t of itemAt(given2.before, next, '116:12').items) {
-    const first2 = itemAt(work.ties, t, '117:17').first
-    const seen = flagsFor(work, first2, null)
+  for (const t of itemAt(given2.before, next, '132:12').items) {
+    const first2 = itemAt(work.ties, t, '133:17').first
+    const seen = flagsForOrdering(work, first2, null)
     work = seen.work
-    if (seen.flags.runnable && has(itemAt(work.ties, t, '120:42').bonds, 'Counts')) {
-      ready = int(ready + 1, '120:72')
+    if (seen.flags.runnable && has(itemAt(work.ties, t, '136:47').bonds, 'Counts')) {
+      ready = int(ready + 1, '136:82')
     }
-    if (itemAt(work.actions, first2, '121:8').runnable && !seen.flags.optional) {
+    if (itemAt(work.actions, first2, '137:8').runnable && !seen.flags.optional) {
       work = alter(work, {
-        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '121:67'), { shown: true }), '121:67'),
+        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '138:7'), { shown: true }), '138:7'),
       })
     }
   }
-  const possible = ready >= itemAt(work.actions, next, '123:27').least
-  if (possible !== itemAt(work.actions, next, '124:18').runnable) {
+  const possible = ready >= itemAt(work.actions, next, '141:27').least
+  if (possible !== itemAt(work.actions, next, '142:18').runnable) {
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         next,
-        alter(itemAt(work.actions, next, '125:5'), { runnable: possible }),
-        '125:5',
+        alter(itemAt(work.actions, next, '143:5'), { runnable: possible }),
+        '143:5',
       ),
     })
     work = alter(work, { moved: append(work.moved, next) })
@@ -242,14 +250,14 @@ export function counted(given2: Work_, next: number): Work_ {
 
 /**
  * The node of an action. A group's start counts as being on the group's assigned node.
- * (spec/policy/graph/propagation.mu:132)
+ * (spec/policy/graph/propagation.mu:150)
  */
-export function hostOf(work: Work_, a: number): number | null {
-  const action = itemAt(work.actions, a, '133:16')
+export function actionNode(work: Work_, a: number): number | null {
+  const action = itemAt(work.actions, a, '151:16')
   const r = action.resource
   if (r !== null) {
-    if (itemAt(work.resources, r, '135:19').sort === 'Group' && action.task === 'Start') {
-      return placeOf(work, r)
+    if (itemAt(work.resources, r, '153:19').sort === 'Group' && action.task === 'Start') {
+      return assignedNodeOf(work, r)
     }
   }
   {
@@ -259,89 +267,96 @@ export function hostOf(work: Work_, a: number): number | null {
 
 /**
  * Applies one relation. It is disabled if it does not apply, and replaced if `effectiveFirst` gives a different first action.
- * (spec/policy/graph/propagation.mu:141)
+ * (spec/policy/graph/propagation.mu:159)
  */
-export function byTie(work: Work_, t: number): Work_ {
+export function applyRelation(work: Work_, t: number): Work_ {
   let work2: Work_ = work
-  const relation = itemAt(work2.ties, t, '142:18')
+  const relation = itemAt(work2.ties, t, '160:18')
   if (size(relation.bonds) === 0 ||
-    itemAt(work2.actions, relation.first, '144:30').task === 'Monitor' && same(relation.bonds, Bond$After)) {
+    itemAt(work2.actions, relation.first, '162:30').task === 'Monitor' && same(relation.bonds, Bond$After)) {
     return work2
   }
-  const firstNode = hostOf(work2, relation.first)
-  const nextNode = hostOf(work2, relation.next)
+  const firstNode = actionNode(work2, relation.first)
+  const nextNode = actionNode(work2, relation.next)
   if (has(relation.bonds, 'SameNode') && firstNode !== null && nextNode !== null && firstNode !== nextNode) {
     work2 = alter(work2, {
-      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '150:5'), { bonds: emptySet<Bond>() }), '150:5'),
+      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '168:5'), { bonds: emptySet<Bond>() }), '168:5'),
     })
     return work2
   }
   if (has(relation.bonds, 'Unsettled') &&
-    !itemAt(work2.actions, relation.first, '153:42').runnable &&
-    runs(work2, relation.first)) {
+    !itemAt(work2.actions, relation.first, '172:13').runnable &&
+    isResourceActive(work2, relation.first)) {
     work2 = alter(work2, {
-      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '154:5'), { bonds: emptySet<Bond>() }), '154:5'),
+      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '174:5'), { bonds: emptySet<Bond>() }), '174:5'),
     })
     return work2
   }
-  if (has(relation.bonds, 'Cancels') && !itemAt(work2.actions, relation.next, '157:40').optional) {
+  if (has(relation.bonds, 'Cancels') && !itemAt(work2.actions, relation.next, '177:49').optional) {
     const key = relation.first
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '158:5'), { optional: true }), '158:5'),
+      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '178:5'), { optional: true }), '178:5'),
     })
   }
-  const first2 = completed(work2, relation.first, relation.next)
+  const first2 = effectiveFirst(work2, relation.first, relation.next)
   if (first2 !== relation.first) {
     const count = size(work2.ties)
-    work2 = tie(work2, first2, relation.next, relation.bonds)
+    work2 = relate(work2, first2, relation.next, relation.bonds)
     if (size(work2.ties) > count) {
       work2 = alter(work2, {
-        ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '165:7'), { bonds: emptySet<Bond>() }), '165:7'),
+        ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '185:7'), { bonds: emptySet<Bond>() }), '185:7'),
       })
       work2 = alter(work2, { moved: append(work2.moved, relation.next) })
     }
     return work2
   }
   if (isPrimitive(work2, first2) && isPrimitive(work2, relation.next)) {
-    work2 = byBonds(work2, first2, relation.next, relation.bonds, raw(work2, first2), raw(work2, relation.next))
+    work2 = applyOrderingFlags(
+      work2,
+      first2,
+      relation.next,
+      relation.bonds,
+      storedFlags(work2, first2),
+      storedFlags(work2, relation.next),
+    )
     return work2
   }
-  const firstSeen = flagsFor(work2, first2, nextNode)
-  const nextSeen = flagsFor(firstSeen.work, relation.next, firstNode)
-  work2 = byBonds(nextSeen.work, first2, relation.next, relation.bonds, firstSeen.flags, nextSeen.flags)
+  const firstSeen = flagsForOrdering(work2, first2, nextNode)
+  const nextSeen = flagsForOrdering(firstSeen.work, relation.next, firstNode)
+  work2 = applyOrderingFlags(nextSeen.work, first2, relation.next, relation.bonds, firstSeen.flags, nextSeen.flags)
   return work2
 }
 
-/** spec/policy/graph/propagation.mu:179 */
+/** spec/policy/graph/propagation.mu:206 */
 export function isPrimitive(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '179:50').resource
-  if (r !== null) return itemAt(work.resources, r, '180:14').sort === 'Primitive'
+  const r = itemAt(work.actions, a, '206:60').resource
+  if (r !== null) return itemAt(work.resources, r, '207:14').sort === 'Primitive'
   return true
 }
 
-/** spec/policy/graph/propagation.mu:184 */
-export function runs(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '184:43').resource
-  if (r !== null) return size(itemAt(work.resources, r, '185:14').active) !== 0
+/** spec/policy/graph/propagation.mu:211 */
+export function isResourceActive(work: Work_, a: number): boolean {
+  const r = itemAt(work.actions, a, '211:65').resource
+  if (r !== null) return size(itemAt(work.resources, r, '212:14').active) !== 0
   return false
 }
 
 /**
  * The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
- * of start), or for the confirmed post notification if there is one. (spec/policy/graph/propagation.mu:191)
+ * of start), or for the confirmed post notification if there is one. (spec/policy/graph/propagation.mu:218)
  */
-export function completed(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '192:16')
+export function effectiveFirst(work: Work_, first2: number, next: number): number {
+  const action = itemAt(work.actions, first2, '219:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '194:11').resource ?? -1
-  if (r < 0 || s < 0 || r === s || above(work, s, r)) {
+  const s = itemAt(work.actions, next, '221:11').resource ?? -1
+  if (r < 0 || s < 0 || r === s || hasAncestor(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '196:18')
+  const resource = itemAt(work.resources, r, '223:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }
-  const task = over(action.task)
-  const key = resource.notify && resource.sort !== 'Group' ? notice(task, 'confirmed-post') : plain(task)
-  return last(those(work, r, key, null)) ?? first2
+  const task = completionOf(action.task)
+  const key = resource.notify && resource.sort !== 'Group' ? notifyKey(task, 'confirmed-post') : taskKey(task)
+  return last(findActions(work, r, key, null)) ?? first2
 }

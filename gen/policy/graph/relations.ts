@@ -3,7 +3,7 @@
 import { size, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, setOf } from '../../../src/core/value.ts'
-import { act, those, tie } from '../../policy/actions/actions.ts'
+import { ensureAction, findActions, relate } from '../../policy/actions/actions.ts'
 import {
   type Bond,
   type End,
@@ -26,7 +26,7 @@ const { itemAt } = partialOps(file)
 const Bond$Implies = setOf<Bond>(['Implies'])
 
 /** spec/policy/graph/relations.mu:7 */
-export function tied(work: Work_): Work_ {
+export function expandOrderings(work: Work_): Work_ {
   let work2: Work_ = work
   for (const o of work2.orderings.items) {
     work2 = expand(work2, o)
@@ -38,7 +38,7 @@ export function tied(work: Work_): Work_ {
 export function resourceAt(work: Work_, end: End): number | null {
   if (end.kind === 'Done') {
     const { action: a } = end
-    return itemAt(work.actions, a, '12:14').resource
+    return itemAt(work.actions, a, '12:19').resource
   }
   const { resource: r } = end
   return r
@@ -51,7 +51,7 @@ export function actionsAt(work: Work_, end: End): List<number> {
     return List.of<number>(a)
   }
   const { resource: r, key } = end
-  return those(work, r, key, null)
+  return findActions(work, r, key, null)
 }
 
 /**
@@ -67,8 +67,8 @@ export function expand(work: Work_, o: Ordering): Work_ {
   matched: {
     if (it.kind === 'Any') {
       const { resource: known, key } = it
-      if (size(firsts) === 0 && r !== s && !idle(work2, known, key.task)) {
-        const made = act(work2, known, key, null, true)
+      if (size(firsts) === 0 && r !== s && !isUnnecessary(work2, known, key.task)) {
+        const made = ensureAction(work2, known, key, null, true)
         work2 = made.work
         firsts = List.of<number>(made.action)
         break matched
@@ -80,11 +80,11 @@ export function expand(work: Work_, o: Ordering): Work_ {
   }
   const nexts = actionsAt(work2, o.next)
   for (const first2 of firsts.items) {
-    const orderFlags = itemAt(work2.actions, first2, '35:36').aborts && r === s
+    const orderFlags = itemAt(work2.actions, first2, '36:10').aborts && r === s
       ? without(o.bonds, Bond$Implies)
       : o.bonds
     for (const next of nexts.items) {
-      work2 = tie(work2, first2, next, orderFlags)
+      work2 = relate(work2, first2, next, orderFlags)
     }
   }
   return work2
@@ -92,9 +92,9 @@ export function expand(work: Work_, o: Ordering): Work_ {
 
 /**
  * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
- * (spec/policy/graph/relations.mu:41)
+ * (spec/policy/graph/relations.mu:42)
  */
-export function idle(work: Work_, r: number, task: Task): boolean {
+export function isUnnecessary(work: Work_, r: number, task: Task): boolean {
   const role = roleOf(work, r)
   return role === stopped && task === 'Stop' || role === unpromoted && task === 'Demote'
 }

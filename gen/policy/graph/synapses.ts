@@ -21,7 +21,7 @@ import {
 } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, same, setOf } from '../../../src/core/value.ts'
-import { plain } from '../../policy/actions/actions.ts'
+import { taskKey } from '../../policy/actions/actions.ts'
 import type { Bond, Tie, Work_ } from '../../policy/state.ts'
 import { containerOf } from '../../policy/unpack/remotes.ts'
 
@@ -38,13 +38,13 @@ const Bond$After = setOf<Bond>(['After'])
 const Bond$Room = setOf<Bond>(['Room'])
 
 /** The flags that do not make an action wait for an unrunnable predecessor. */
-export const loose: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
+export const nonBlockingFlags: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
 
 /**
  * Whether an action is in the graph. It must be runnable, and required or marked `alwaysInGraph`. An unmanaged resource keeps only
  * its monitors, and an agent action needs a usable node. (spec/policy/graph/synapses.mu:10)
  */
-export function kept(work: Work_, a: number): boolean {
+export function isInGraph(work: Work_, a: number): boolean {
   const action = itemAt(work.actions, a, '11:16')
   if (!action.runnable || action.optional && !action.shown) {
     return false
@@ -63,8 +63,8 @@ export function kept(work: Work_, a: number): boolean {
     return true
   }
   const h = action.host
-  if (h !== null) return itemAt(work.hosts, h, '23:7').reach === 'Guest' && !itemAt(work.hosts, h, '23:44').renewed ||
-    itemAt(work.hosts, h, '23:69').online && !itemAt(work.hosts, h, '23:98').unclean
+  if (h !== null) return itemAt(work.hosts, h, '23:7').reach === 'Guest' && !itemAt(work.hosts, h, '23:43').renewed ||
+    itemAt(work.hosts, h, '23:71').online && !itemAt(work.hosts, h, '23:100').unclean
   return false
 }
 
@@ -76,28 +76,31 @@ export function graphOrder(work: Work_): List<number> {
   let all: List<number> = List.of<number>()
   let rest: List<number> = valuesOf(work.events)
   for (const top of work.top.items) {
-    for (const r of parts(work, top).items) {
+    for (const r of graphResources(work, top).items) {
       for (const a of reverse(itemAt(work.acts, r, '35:24')).items) {
-        if (kept(work, a)) {
+        if (isInGraph(work, a)) {
           all = append(all, a)
         }
       }
     }
     if (itemAt(work.resources, top, '39:8').sort === 'Bundle') {
-      rest = concat(rest, itemAt(work.acts, top, '39:60'))
+      rest = concat(rest, itemAt(work.acts, top, '39:63'))
     }
   }
-  return concat(all, new List<number>(sortBy(rest.items.filter(a2 => kept(work, a2)), a2 => [negate(age(work, a2))])))
+  return concat(
+    all,
+    new List<number>(sortBy(rest.items.filter(a2 => isInGraph(work, a2)), a2 => [negate(creationOrder(work, a2))])),
+  )
 }
 
 /**
  * The creation order of an action. The fencing of a node in `nodesToFence` counts as older than all other actions.
  * (spec/policy/graph/synapses.mu:45)
  */
-export function age(work: Work_, a: number): number {
-  const h = itemAt(work.actions, a, '45:41').host
+export function creationOrder(work: Work_, a: number): number {
+  const h = itemAt(work.actions, a, '45:61').host
   if (h !== null) {
-    if (same(itemAt(work.actions, a, '46:17').key, plain('Fence')) && includes(work.losses, h)) {
+    if (same(itemAt(work.actions, a, '46:17').key, taskKey('Fence')) && includes(work.losses, h)) {
       return size(before(work.losses, h)) - size(work.losses)
     }
   }
@@ -110,7 +113,7 @@ export function age(work: Work_, a: number): number {
  * A resource and its descendants, in the order in which their actions enter the graph. A bundle itself is omitted.
  * (spec/policy/graph/synapses.mu:52)
  */
-export function parts(work: Work_, r: number): List<number> {
+export function graphResources(work: Work_, r: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '53:18')
@@ -119,8 +122,8 @@ export function parts(work: Work_, r: number): List<number> {
       }
       let all: List<number> = List.of<number>()
       for (const m of resource.members.items) {
-        if (resource.sort === 'Clone' || itemAt(work.resources, m, '57:34').sort === 'Clone') {
-          all = concat(all, parts(work, m))
+        if (resource.sort === 'Clone' || itemAt(work.resources, m, '57:37').sort === 'Clone') {
+          all = concat(all, graphResources(work, m))
         }
       }
       for (const p of resource.replicas.items) {
@@ -141,29 +144,31 @@ export function parts(work: Work_, r: number): List<number> {
 
 /**
  * The valid relations that lead to an action, merged into one for each predecessor.
- * (spec/policy/graph/synapses.mu:66)
+ * (spec/policy/graph/synapses.mu:68)
  */
-export function tiesBefore(work: Work_, a: number): List<Tie> {
+export function relationsBefore(work: Work_, a: number): List<Tie> {
   const relations = new List<Tie>(
     sortBy(
-      itemAt(work.before, a, '67:54').items.map(t => itemAt(work.ties, t, '67:32')).filter(t2 => valid(work, t2)),
+      itemAt(work.before, a, '69:59').items.map(t => itemAt(work.ties, t, '69:32')).filter(
+        t2 => isValidRelation(work, t2)
+      ),
       t2 => [t2.first],
     ),
   )
   if (!indices(relations).items.some(
-    i => i > 0 && itemAt(relations, i, '68:44').first === itemAt(relations, int(i - 1, '68:76'), '68:66').first
+    i => i > 0 && itemAt(relations, i, '70:44').first === itemAt(relations, int(i - 1, '70:76'), '70:66').first
   )) {
     return relations
   }
   let all: List<Tie> = List.of<Tie>()
   for (const relation of relations.items) {
     const end = size(all) - 1
-    if (end >= 0 && itemAt(all, end, '72:21').first === relation.first) {
+    if (end >= 0 && itemAt(all, end, '76:21').first === relation.first) {
       all = replaceAt(
         all,
         end,
-        alter(itemAt(all, end, '73:7'), { bonds: union(itemAt(all, end, '73:25').bonds, relation.bonds) }),
-        '73:7',
+        alter(itemAt(all, end, '77:7'), { bonds: union(itemAt(all, end, '77:25').bonds, relation.bonds) }),
+        '77:7',
       )
     } else {
       all = append(all, relation)
@@ -174,11 +179,11 @@ export function tiesBefore(work: Work_, a: number): List<Tie> {
 
 /**
  * Whether a relation is enabled and permitted. Only `GuestAllowed` may order a container after an action on its own guest node.
- * (spec/policy/graph/synapses.mu:82)
+ * (spec/policy/graph/synapses.mu:86)
  */
-export function valid(work: Work_, relation: Tie): boolean {
-  const first2 = itemAt(work.actions, relation.first, '83:15')
-  const next = itemAt(work.actions, relation.next, '84:14').resource
+export function isValidRelation(work: Work_, relation: Tie): boolean {
+  const first2 = itemAt(work.actions, relation.first, '87:15')
+  const next = itemAt(work.actions, relation.next, '88:14').resource
   return size(relation.bonds) !== 0 &&
     given(
       first2.host,
@@ -191,12 +196,13 @@ export function valid(work: Work_, relation: Tie): boolean {
 
 /**
  * Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
- * (spec/policy/graph/synapses.mu:97)
+ * (spec/policy/graph/synapses.mu:102)
  */
-export function waits(work: Work_, relation: Tie): boolean {
-  const first2 = itemAt(work.actions, relation.first, '98:15')
+export function isInput(work: Work_, relation: Tie): boolean {
+  const first2 = itemAt(work.actions, relation.first, '103:15')
   const orderFlags = relation.bonds
-  if (!first2.runnable && (subset(orderFlags, loose) || has(orderFlags, 'Counts') || has(orderFlags, 'Migrates'))) {
+  if (!first2.runnable &&
+    (subset(orderFlags, nonBlockingFlags) || has(orderFlags, 'Counts') || has(orderFlags, 'Migrates'))) {
     return false
   }
   if (first2.migratable && (has(orderFlags, 'Unmigrated') || first2.task === 'Stop' && same(orderFlags, Bond$After))) {
@@ -205,12 +211,12 @@ export function waits(work: Work_, relation: Tie): boolean {
   if (isLocal(relation)) {
     return !first2.optional && onOneNode(work, relation)
   }
-  return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, relation))
+  return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && followsUnmanagedFailure(work, relation))
 }
 
 /**
  * Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
- * (spec/policy/graph/synapses.mu:111)
+ * (spec/policy/graph/synapses.mu:118)
  */
 export function isLocal(relation: Tie): boolean {
   return size(relation.bonds) === 1 && (has(relation.bonds, 'Room') || has(relation.bonds, 'SameNodeRequired'))
@@ -218,51 +224,51 @@ export function isLocal(relation: Tie): boolean {
 
 /**
  * Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
- * (spec/policy/graph/synapses.mu:114)
+ * (spec/policy/graph/synapses.mu:122)
  */
 export function onOneNode(work: Work_, relation: Tie): boolean {
-  const next = itemAt(work.actions, relation.next, '115:14')
-  const here = itemAt(work.actions, relation.first, '116:14').host
+  const next = itemAt(work.actions, relation.next, '123:14')
+  const here = itemAt(work.actions, relation.first, '124:14').host
   if (!has(relation.bonds, 'Room')) {
     return here === null || next.host === null || here === next.host
   }
   return here ===
     given(
       next.resource,
-      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '121:49').place : next.host,
+      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '131:49').place : next.host,
     )
 }
 
 /**
  * Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
- * (spec/policy/graph/synapses.mu:127)
+ * (spec/policy/graph/synapses.mu:137)
  */
-export function isAbandoned(work: Work_, relation: Tie): boolean {
-  const r = itemAt(work.actions, relation.first, '128:11').resource ?? -1
-  const s = itemAt(work.actions, relation.next, '129:11').resource ?? r
+export function followsUnmanagedFailure(work: Work_, relation: Tie): boolean {
+  const r = itemAt(work.actions, relation.first, '138:11').resource ?? -1
+  const s = itemAt(work.actions, relation.next, '139:11').resource ?? r
   return r !== s &&
-    itemAt(work.resources, r, '130:21').failed &&
-    !itemAt(work.resources, r, '130:54').managed &&
-    itemAt(work.resources, s, '130:84').sort === 'Clone'
+    itemAt(work.resources, r, '140:21').failed &&
+    !itemAt(work.resources, r, '140:54').managed &&
+    itemAt(work.resources, s, '140:84').sort === 'Clone'
 }
 
 /**
  * Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
- * (spec/policy/graph/synapses.mu:134)
+ * (spec/policy/graph/synapses.mu:144)
  */
-export function withoutDeadlocks(work: Work_): Work_ {
+export function breakMigrationCycles(work: Work_): Work_ {
   let work2: Work_ = work
   if (work2.options.placement === 'ByScore') {
     return work2
   }
   for (const a2 of reverse(
-    new List<number>(indices(work2.actions).items.filter(a => itemAt(work2.actions, a, '136:60').task === 'MigrateTo')),
+    new List<number>(indices(work2.actions).items.filter(a => itemAt(work2.actions, a, '146:60').task === 'MigrateTo')),
   ).items) {
-    for (const t of itemAt(work2.before, a2, '137:14').items) {
-      const relation = itemAt(work2.ties, t, '138:22')
-      if (same(relation.bonds, Bond$Room) && waits(work2, relation) && waitsInTheEnd(work2, relation.first, a2)) {
+    for (const t of itemAt(work2.before, a2, '147:14').items) {
+      const relation = itemAt(work2.ties, t, '148:22')
+      if (same(relation.bonds, Bond$Room) && isInput(work2, relation) && waitsTransitively(work2, relation.first, a2)) {
         work2 = alter(work2, {
-          ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '140:9'), { bonds: emptySet<Bond>() }), '140:9'),
+          ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '152:9'), { bonds: emptySet<Bond>() }), '152:9'),
         })
       }
     }
@@ -270,21 +276,21 @@ export function withoutDeadlocks(work: Work_): Work_ {
   return work2
 }
 
-/** Whether `a` waits for `other`, directly or transitively. (spec/policy/graph/synapses.mu:147) */
-export function waitsInTheEnd(work: Work_, a: number, other: number): boolean {
+/** Whether `a` waits for `other`, directly or transitively. (spec/policy/graph/synapses.mu:159) */
+export function waitsTransitively(work: Work_, a: number, other: number): boolean {
   let frontier: SortedSet<number> = setOf<number>([a])
   let seen: SortedSet<number> = frontier
   const limit = size(work.actions)
   for (let turn = 0; size(frontier) !== 0 && !has(seen, other); turn++) {
-    round(turn, limit, '150:3')
+    round(turn, limit, '162:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const b of frontier.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.before, b, '155:43').items.filter(
-            t => valid(work, itemAt(work.ties, t, '155:76')) && waits(work, itemAt(work.ties, t, '155:106'))
-          ).map(t => itemAt(work.ties, t, '155:15').first),
+          itemAt(work.before, b, '169:22').items.filter(
+            t => isValidRelation(work, itemAt(work.ties, t, '170:41')) && isInput(work, itemAt(work.ties, t, '170:78'))
+          ).map(t => itemAt(work.ties, t, '168:13').first),
         ),
       )
     }

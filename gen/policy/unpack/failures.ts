@@ -7,7 +7,7 @@ import { List, type Rec, type SortedMap, maker } from '../../../src/core/value.t
 import type { Failures, Operation, Outcome } from '../../policy/cib.ts'
 import { plus } from '../../policy/scores.ts'
 import { type Work_, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
-import { type Value, merged, nobody, time, word } from '../../policy/values.ts'
+import { type Value, durationValue, emptyContext, merged, textValue } from '../../policy/values.ts'
 
 /**
  * Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
@@ -51,10 +51,10 @@ export function severity(onFail: string): number {
  * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
  * (spec/policy/unpack/failures.mu:25)
  */
-export function valuesOf_(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
+export function operationOptions(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
   const resource = itemAt(work.resources, r, '26:18')
   const entry = itemAt(work.cib.resources, resource.entry, '27:15')
-  const context = alter(nobody, {
+  const context = alter(emptyContext, {
     class: entry.class,
     provider: entry.provider,
     type: entry.type,
@@ -72,12 +72,14 @@ export function valuesOf_(work: Work_, r: number, task: string, interval: number
  * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
  * (spec/policy/unpack/failures.mu:43)
  */
-export function remedyOf(work: Work_, r: number, task: string, interval: number): string {
-  const configured = word(valuesOf_(work, r, task, interval), 'on-fail', '')
+export function onFailOf(work: Work_, r: number, task: string, interval: number): string {
+  const configured = textValue(operationOptions(work, r, task, interval), 'on-fail', '')
   const fencing = work.options.fencing
-  const inherited: string = task === 'demote' ? ofPromoted(itemAt(work.resources, r, '46:55').operations) : ''
-  const forced = breaks(work, r, task, interval) && !itemAt(work.resources, r, '47:56').managed
-  const fallback = usualRemedy(work, r, task, interval)
+  const inherited: string = task === 'demote'
+    ? promotedMonitorOnFail(itemAt(work.resources, r, '46:66').operations)
+    : ''
+  const forced = losesConnection(work, r, task, interval) && !itemAt(work.resources, r, '47:65').managed
+  const fallback = defaultOnFail(work, r, task, interval)
   if (fallback !== '' && (configured === '' && inherited === '' || configured === 'restart-container' || forced)) {
     return fallback
   }
@@ -113,18 +115,18 @@ export function remedyOf(work: Work_, r: number, task: string, interval: number)
  * The default on-fail for a resource in a container or a remote connection, or "" for other resources.
  * (spec/policy/unpack/failures.mu:79)
  */
-export function usualRemedy(work: Work_, r: number, task: string, interval: number): string {
+export function defaultOnFail(work: Work_, r: number, task: string, interval: number): string {
   return itemAt(work.resources, r, '80:6').container !== null
     ? 'container'
-    : !breaks(work, r, task, interval) ? '' : itemAt(work.resources, r, '82:11').managed ? 'reset' : 'stop'
+    : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '82:11').managed ? 'reset' : 'stop'
 }
 
 /**
  * Whether the failure of this operation means that the connection to a remote node is lost.
  * (spec/policy/unpack/failures.mu:86)
  */
-export function breaks(work: Work_, r: number, task: string, interval: number): boolean {
-  const h = itemAt(work.resources, r, '86:72').connects
+export function losesConnection(work: Work_, r: number, task: string, interval: number): boolean {
+  const h = itemAt(work.resources, r, '86:91').connects
   if (h !== null) return itemAt(work.hosts, h, '87:14').reach === 'Remote' &&
     task !== 'start' &&
     (task !== 'monitor' || interval > 0)
@@ -135,14 +137,14 @@ export function breaks(work: Work_, r: number, task: string, interval: number): 
  * The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
  * (spec/policy/unpack/failures.mu:92)
  */
-export function ofPromoted(operations: List<Operation>): string {
+export function promotedMonitorOnFail(operations: List<Operation>): string {
   const policies = new List<string>(
     operations.items.filter(
       o => o.name === 'monitor' &&
         o.interval > 0 &&
         o.role === promoted &&
-        word(o.values, 'on-fail', 'demote') !== 'demote'
-    ).map(o => word(o.values, 'on-fail', '')),
+        textValue(o.values, 'on-fail', 'demote') !== 'demote'
+    ).map(o => textValue(o.values, 'on-fail', '')),
   )
   return last(policies) ?? ''
 }
@@ -156,7 +158,7 @@ export function roleAfter(task: string, onFail: string): number {
  * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
  * (spec/policy/unpack/failures.mu:112)
  */
-export function failuresOn(work: Work_, r: number, h: number): Count {
+export function failCountOn(work: Work_, r: number, h: number): Count {
   const resource = itemAt(work.resources, r, '113:18')
   const matching = new List<Failures>(
     itemAt(work.cib.nodes, h, '116:14').failures.items.filter(
@@ -169,7 +171,7 @@ export function failuresOn(work: Work_, r: number, h: number): Count {
   }
   return Count$({
     count,
-    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '121:36'),
+    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '121:45'),
   })
 }
 
@@ -177,52 +179,55 @@ export function failuresOn(work: Work_, r: number, h: number): Count {
  * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
  * (spec/policy/unpack/failures.mu:125)
  */
-export function timeoutOf(work: Work_, r: number): number {
+export function failureTimeoutOf(work: Work_, r: number): number {
   const resource = itemAt(work.resources, r, '126:18')
-  const ms: number = resource.pause > 0 ? resource.pause : time(resource.meta, 'failure-timeout', 0)
-  return div(int(ms + 500, '128:11'), 1000, '128:10')
+  const ms: number = resource.pause > 0 ? resource.pause : durationValue(resource.meta, 'failure-timeout', 0)
+  return div(int(ms + 500, '130:11'), 1000, '130:10')
 }
 
 /**
  * Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
- * too. (spec/policy/unpack/failures.mu:133)
+ * too. (spec/policy/unpack/failures.mu:135)
  */
-export function isTired(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '134:18')
+export function reachedThreshold(work: Work_, r: number, h: number): boolean {
+  const resource = itemAt(work.resources, r, '136:18')
   if (resource.threshold === 0 || resource.ignoresFailures) {
     return false
   }
   const all = resource.bundle === null ? concat(List.of<number>(r), resource.contents) : List.of<number>(r)
-  const count = sum(all.items.map(i => unexpired(work, i, h, timeoutOf(work, i)).count), '137:15')
+  const count = sum(all.items.map(i => unexpiredFailCount(work, i, h, failureTimeoutOf(work, i)).count), '139:15')
   return count > 0 && count >= resource.threshold
 }
 
 /**
  * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
- * (spec/policy/unpack/failures.mu:142)
+ * (spec/policy/unpack/failures.mu:144)
  */
-export function unexpired(work: Work_, r: number, h: number, timeout: number): Count {
-  const all = failuresOn(work, r, h)
-  const expired = timeout > 0 && all.last > 0 && work.cib.now > int(all.last + timeout, '144:65') && !blocks(work, r, h)
+export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: number): Count {
+  const all = failCountOn(work, r, h)
+  const expired = timeout > 0 &&
+    all.last > 0 &&
+    work.cib.now > int(all.last + timeout, '147:53') &&
+    !hasBlockingFailure(work, r, h)
   return expired ? Count$({ count: 0, last: 0 }) : all
 }
 
-/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:149) */
-export function blocks(work: Work_, r: number, h: number): boolean {
+/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:152) */
+export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   const blocking = new List<Operation>(
-    itemAt(work.resources, r, '150:30').operations.items.filter(o => word(o.values, 'on-fail', '') === 'block'),
+    itemAt(work.resources, r, '153:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
   )
   return blocking.items.some(
-    o2 => recorded(work, r, h).items.some(
+    o2 => historyOn(work, r, h).items.some(
       f => o2.name === f.task && o2.interval === f.interval && (f.latest || f.code !== f.expected)
     )
   )
 }
 
-/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:157) */
-export function recorded(work: Work_, r: number, h: number): List<Outcome> {
-  const resource = itemAt(work.resources, r, '158:18')
-  const p = itemAt(work.cib.nodes, h, '159:16').peer
+/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:160) */
+export function historyOn(work: Work_, r: number, h: number): List<Outcome> {
+  const resource = itemAt(work.resources, r, '161:18')
+  const p = itemAt(work.cib.nodes, h, '162:16').peer
   if (p === null) return List.of<Outcome>()
   const entries = first(
     new List<List<Outcome>>(

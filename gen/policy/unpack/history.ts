@@ -21,29 +21,36 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
-import { act, plain, recurring } from '../../policy/actions/actions.ts'
-import { prefer } from '../../policy/assign/node-scores.ts'
+import { ensureAction, monitorKey, taskKey } from '../../policy/actions/actions.ts'
+import { addScore } from '../../policy/assign/node-scores.ts'
 import type { History, Operation, Outcome, ResourceEntry } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import {
   type Resource,
   WorkShape,
   type Work_,
+  activeNodeOf,
   allNamed,
-  current,
-  nothing,
+  noIndices,
   promoted,
   started,
   stopped,
   topOf,
   unknown_,
 } from '../../policy/state.ts'
-import { runsOn } from '../../policy/unpack/migrations.ts'
-import { type Reading_, isProbe, read } from '../../policy/unpack/operations.ts'
-import { remedied, withLoss } from '../../policy/unpack/recovery.ts'
-import { containerOf, heard, legible, reached, withConnections, withFormerGuests } from '../../policy/unpack/remotes.ts'
-import { withResource } from '../../policy/unpack/resources.ts'
-import { type Block, score } from '../../policy/values.ts'
+import { markActive } from '../../policy/unpack/migrations.ts'
+import { type Reading_, isProbe, unpackEntry } from '../../policy/unpack/operations.ts'
+import { applyOnFail, recoverFromOfflineNode } from '../../policy/unpack/recovery.ts'
+import {
+  containerOf,
+  finishRemoteNodes,
+  isHistoryReadable,
+  linkRemovedGuests,
+  unpackRemoteAttributes,
+  updateFromConnection,
+} from '../../policy/unpack/remotes.ts'
+import { unpackResource } from '../../policy/unpack/resources.ts'
+import { type Block, scoreValue } from '../../policy/values.ts'
 
 /**
  * Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
@@ -54,7 +61,7 @@ import { type Block, score } from '../../policy/values.ts'
 const file = 'spec/policy/unpack/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/unpack/history.mu:107 */
+/** spec/policy/unpack/history.mu:113 */
 export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
 
 export const FoundShape: RecordShape = {
@@ -80,26 +87,26 @@ const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
 
 /**
  * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
- * locks are disabled. (spec/policy/unpack/history.mu:19)
+ * locks are disabled. (spec/policy/unpack/history.mu:21)
  */
-export function withHistory(work: Work_): Work_ {
+export function unpackHistory(work: Work_): Work_ {
   let work2: Work_ = work
   let unread: List<number> = new List<number>(
-    sortBy(indices(work2.cib.nodes).items, h => [score(itemAt(work2.hosts, h, '21:61').attributes, '#state', 0)]),
+    sortBy(indices(work2.cib.nodes).items, h => [scoreValue(itemAt(work2.hosts, h, '23:66').attributes, '#state', 0)]),
   )
   work2 = alter(work2, {
-    losses: new List<number>(unread.items.filter(h2 => itemAt(work2.hosts, h2, '22:43').cause !== null)),
+    losses: new List<number>(unread.items.filter(h2 => itemAt(work2.hosts, h2, '24:49').cause !== null)),
   })
   let more: boolean = true as boolean
   for (let turn = 0; more; turn++) {
-    round(turn, 1000, '25:3')
+    round(turn, 1000, '27:3')
     more = false as boolean
     for (const h3 of unread.items) {
-      const readable: boolean = (itemAt(work2.hosts, h3, '29:12').reach === 'Member'
-        ? work2.options.fencing || work2.options.shutdownLock !== null || itemAt(work2.hosts, h3, '30:77').online
-        : legible(work2, h3)) as boolean
-      if (readable && itemAt(work2.cib.nodes, h3, '32:23').peer !== null) {
-        work2 = withNode(work2, h3)
+      const readable: boolean = (itemAt(work2.hosts, h3, '31:12').reach === 'Member'
+        ? work2.options.fencing || work2.options.shutdownLock !== null || itemAt(work2.hosts, h3, '32:77').online
+        : isHistoryReadable(work2, h3)) as boolean
+      if (readable && itemAt(work2.cib.nodes, h3, '34:23').peer !== null) {
+        work2 = unpackNodeHistory(work2, h3)
         unread = new List<number>(unread.items.filter(o => o !== h3))
         more = true as boolean
       }
@@ -107,30 +114,32 @@ export function withHistory(work: Work_): Work_ {
   }
   if (work2.options.fencing) {
     for (const h4 of unread.items) {
-      work2 = withNode(work2, h4)
+      work2 = unpackNodeHistory(work2, h4)
     }
-    unread = new List<number>(unread.items.filter(h5 => itemAt(work2.cib.nodes, h5, '41:40').peer === null))
+    unread = new List<number>(unread.items.filter(h5 => itemAt(work2.cib.nodes, h5, '43:40').peer === null))
   }
   for (const c of work2.broken.items) {
-    work2 = stoppedWhere(work2, c)
+    work2 = stopContainer(work2, c)
   }
-  work2 = withConnections(withAbsences(work2), unread)
+  work2 = finishRemoteNodes(markProbedStopped(work2), unread)
   return work2
 }
 
-/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:49) */
-export function stoppedWhere(work: Work_, container: number): Work_ {
-  const h = current(work, container)
-  if (h !== null) return act(work, container, plain('Stop'), h, false).work
+/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:51) */
+export function stopContainer(work: Work_, container: number): Work_ {
+  const h = activeNodeOf(work, container)
+  if (h !== null) return ensureAction(work, container, taskKey('Stop'), h, false).work
   return work
 }
 
-/** spec/policy/unpack/history.mu:54 */
-export function withNode(given2: Work_, h: number): Work_ {
-  const p = itemAt(given2.cib.nodes, h, '54:48').peer
+/** spec/policy/unpack/history.mu:56 */
+export function unpackNodeHistory(given2: Work_, h: number): Work_ {
+  const p = itemAt(given2.cib.nodes, h, '56:77').peer
   if (p === null) return given2
-  return withHistories(
-    itemAt(given2.hosts, h, '57:22').reach === 'Member' ? given2 : heard(reached(given2, h), h),
+  return unpackResourceHistories(
+    itemAt(given2.hosts, h, '60:10').reach === 'Member'
+      ? given2
+      : unpackRemoteAttributes(updateFromConnection(given2, h), h),
     h,
     p.histories,
   )
@@ -138,33 +147,33 @@ export function withNode(given2: Work_, h: number): Work_ {
 
 /**
  * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
- * (spec/policy/unpack/history.mu:61)
+ * (spec/policy/unpack/history.mu:67)
  */
-export function withHistories(work: Work_, h: number, histories: List<History>): Work_ {
+export function unpackResourceHistories(work: Work_, h: number, histories: List<History>): Work_ {
   let work2: Work_ = work
   let absent: List<number> = List.of<number>()
-  const failing = setOf<string>(itemAt(work2.cib.nodes, h, '63:35').failures.items.map(f => f.name))
+  const failing = setOf<string>(itemAt(work2.cib.nodes, h, '69:35').failures.items.map(f => f.name))
   for (const history of histories.items) {
     const named = allNamed(work2, history.name)
     if (size(named) === 1 &&
       isNegativeProbe(history.outcomes) &&
       !has(failing, history.name) &&
-      isUnremarkable(itemAt(work2.resources, itemAt(named, 0, '69:41'), '69:26'), history)) {
-      absent = append(absent, itemAt(named, 0, '70:32'))
+      allowsFastPath(itemAt(work2.resources, itemAt(named, 0, '75:41'), '75:26'), history)) {
+      absent = append(absent, itemAt(named, 0, '76:32'))
     } else if (size(history.outcomes) !== 0) {
-      work2 = withOne(work2, h, history)
+      work2 = unpackResourceHistory(work2, h, history)
     }
   }
   work2 = alter(work2, {
-    hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '75:3'), { absent: toSet(absent) }), '75:3'),
+    hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '81:3'), { absent: toSet(absent) }), '81:3'),
   })
-  work2 = withFormerGuests(work2)
+  work2 = linkRemovedGuests(work2)
   return work2
 }
 
 /**
  * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
- * (spec/policy/unpack/history.mu:80)
+ * (spec/policy/unpack/history.mu:86)
  */
 export function isNegativeProbe(entries: List<Outcome>): boolean {
   return size(entries) === 1 && entries.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
@@ -172,9 +181,9 @@ export function isNegativeProbe(entries: List<Outcome>): boolean {
 
 /**
  * Whether a negative probe would change nothing about a resource except to mark it as probed.
- * (spec/policy/unpack/history.mu:84)
+ * (spec/policy/unpack/history.mu:90)
  */
-export function isUnremarkable(resource: Resource, history: History): boolean {
+export function allowsFastPath(resource: Resource, history: History): boolean {
   return resource.sort === 'Primitive' &&
     resource.unique &&
     resource.number === history.number &&
@@ -184,10 +193,10 @@ export function isUnremarkable(resource: Resource, history: History): boolean {
     size(resource.contents) === 0
 }
 
-/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:94) */
-export function withAbsences(given2: Work_): Work_ {
+/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:100) */
+export function markProbedStopped(given2: Work_): Work_ {
   const nodes = setOf<number>(
-    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '95:55').absent) !== 0),
+    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '101:55').absent) !== 0),
   )
   if (size(nodes) === 0) {
     return given2
@@ -195,10 +204,10 @@ export function withAbsences(given2: Work_): Work_ {
   return alter(given2, {
     resources: new List<Resource>(
       indices(given2.resources).items.map(
-        r => alter(itemAt(given2.resources, r, '99:7'), {
+        r => alter(itemAt(given2.resources, r, '105:7'), {
           probed: union(
-            itemAt(given2.resources, r, '100:17').probed,
-            only(nodes, h2 => has(itemAt(given2.hosts, h2, '100:75').absent, r)),
+            itemAt(given2.resources, r, '106:17').probed,
+            only(nodes, h2 => has(itemAt(given2.hosts, h2, '106:75').absent, r)),
           ),
         })
       ),
@@ -208,76 +217,76 @@ export function withAbsences(given2: Work_): Work_ {
 
 /**
  * Reads one resource's history on a node, and creates an orphan if no resource matches it.
- * (spec/policy/unpack/history.mu:110)
+ * (spec/policy/unpack/history.mu:116)
  */
-export function withOne(given2: Work_, h: number, history: History): Work_ {
-  const found = find(given2, h, history)
-  const known = given(found.resource, it => it !== null ? found : unconfigured(found.work, history))
+export function unpackResourceHistory(given2: Work_, h: number, history: History): Work_ {
+  const found = findResource(given2, h, history)
+  const known = given(found.resource, it => it !== null ? found : createOrphan(found.work, history))
   const r = known.resource
-  if (r !== null) return withOutcomes(known.work, r, h, history)
+  if (r !== null) return replayHistory(known.work, r, h, history)
   return known.work
 }
 
 /**
  * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
- * (spec/policy/unpack/history.mu:123)
+ * (spec/policy/unpack/history.mu:129)
  */
-export function find(work: Work_, h: number, history: History): Found {
+export function findResource(work: Work_, h: number, history: History): Found {
   const named = new List<number>(
-    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '124:62').members) === 0),
+    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '130:62').members) === 0),
   )
-  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '125:53').unique)))
-  if (anonymous !== null) return called(
+  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '131:53').unique)))
+  if (anonymous !== null) return recordHistoryNumber(
     given(
-      itemAt(work.resources, anonymous, '129:15').bundle,
+      itemAt(work.resources, anonymous, '135:15').bundle,
       it =>
         it !== null
           ? Found$({
               work,
               resource: first(
                 new List<number>(
-                  itemAt(work.resources, it, '133:57').replicas.items.filter(p => p.host === h).map(
+                  itemAt(work.resources, it, '139:57').replicas.items.filter(p => p.host === h).map(
                     p => p.instance ?? anonymous
                   ),
                 ),
               ),
             })
-          : instanceOn(work, topOf(work, anonymous), h, history.name),
+          : findAnonymousInstance(work, topOf(work, anonymous), h, history.name),
     ),
     history,
   )
   return Found$({
     work,
     resource: first(
-      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '139:71').number === history.number)),
+      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '146:74').number === history.number)),
     ),
   })
 }
 
 /**
  * Records the instance number that history uses, if it differs from the instance's own.
- * (spec/policy/unpack/history.mu:144)
+ * (spec/policy/unpack/history.mu:151)
  */
-export function called(given2: Found, history: History): Found {
+export function recordHistoryNumber(given2: Found, history: History): Found {
   let work: Work_ = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
-      if (itemAt(work.resources, r, '146:36').number !== history.number) {
+      if (itemAt(work.resources, r, '153:36').number !== history.number) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '147:5'), { renamed: true }),
-            '147:5',
+            alter(itemAt(work.resources, r, '154:5'), { renamed: true }),
+            '154:5',
           ),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '148:5'), { alias: history.number }),
-            '148:5',
+            alter(itemAt(work.resources, r, '155:5'), { alias: history.number }),
+            '155:5',
           ),
         })
         break matched
@@ -292,41 +301,41 @@ export function called(given2: Found, history: History): Found {
 
 /**
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
- * from the first inactive instance, or else from a new orphan instance. (spec/policy/unpack/history.mu:155)
+ * from the first inactive instance, or else from a new orphan instance. (spec/policy/unpack/history.mu:162)
  */
-export function instanceOn(given2: Work_, clone: number, h: number, name2: string): Found {
+export function findAnonymousInstance(given2: Work_, clone: number, h: number, name2: string): Found {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let skip: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '159:12').members.items) {
-    if (here === null && !isBeside(itemAt(given2.resources, i, '160:38'), h, inactive !== null)) {
+  for (const i of itemAt(given2.resources, clone, '166:12').members.items) {
+    if (here === null && !canSkipInstance(itemAt(given2.resources, i, '167:45'), h, inactive !== null)) {
       const r = memberNamed(given2, i, name2)
-      const at2 = seenOn(given2, i)
+      const at2 = activeOrPendingNodes(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '164:12') === h) {
-          if (size(itemAt(given2.resources, r, '165:14').active) === 0) {
+        if (itemAt(at2, 0, '171:12') === h) {
+          if (size(itemAt(given2.resources, r, '172:14').active) === 0) {
             here = r
           } else {
             skip = true as boolean
           }
         }
-      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '167:55').blocked) {
-        if ((itemAt(given2.resources, r, '168:12').pendingAt ?? h) === h) {
+      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '174:55').blocked) {
+        if ((itemAt(given2.resources, r, '175:12').pendingAt ?? h) === h) {
           inactive = r
         }
       }
     }
   }
   const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
-  const node = itemAt(given2.hosts, h, '173:14')
+  const node = itemAt(given2.hosts, h, '180:14')
   const needsOrphan: boolean = chosen !== null
-    ? itemAt(given2.resources, chosen, '176:7').needs !== 'Fencing' &&
+    ? itemAt(given2.resources, chosen, '183:7').needs !== 'Fencing' &&
         (!node.online || node.unclean) &&
         node.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '179:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '179:71').removed
+            itemAt(given2.resources, clone, '186:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '186:71').removed
             ),
           ),
         ) !==
@@ -336,43 +345,43 @@ export function instanceOn(given2: Work_, clone: number, h: number, name2: strin
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '184:35').entry, '184:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '191:35').entry, '191:15').members,
     0,
-    '184:15',
+    '191:15',
   )
   const made = size(given2.resources)
-  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '186:64').members), true)
+  const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '193:66').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
  * Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
- * already `found`. (spec/policy/unpack/history.mu:192)
+ * already `found`. (spec/policy/unpack/history.mu:199)
  */
-export function isBeside(instance: Resource, h: number, found: boolean): boolean {
+export function canSkipInstance(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
-    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '194:81') !== h)
+    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '201:81') !== h)
 }
 
-/** spec/policy/unpack/history.mu:196 */
+/** spec/policy/unpack/history.mu:203 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '197:6').members) === 0
+  return size(itemAt(work.resources, r, '204:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '198:26').members.items.filter(
-            m => itemAt(work.resources, m, '198:58').name === name2
+          itemAt(work.resources, r, '205:26').members.items.filter(
+            m => itemAt(work.resources, m, '205:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:201) */
-export function seenOn(work: Work_, r: number): List<number> {
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:208) */
+export function activeOrPendingNodes(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '202:18')
+      const resource = itemAt(work.resources, r, '209:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
@@ -386,20 +395,20 @@ export function seenOn(work: Work_, r: number): List<number> {
       }
       let all: List<number> = List.of<number>()
       for (const m of resource.members.items) {
-        all = concat(all, seenOn(work, m))
+        all = concat(all, activeOrPendingNodes(work, m))
       }
       return all
     },
-    '201:1',
+    '208:1',
   )
 }
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/unpack/history.mu:216)
+ * stop-orphan-resources is false. (spec/policy/unpack/history.mu:223)
  */
-export function unconfigured(given2: Work_, history: History): Found {
-  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '217:49').members) !== 0)) {
+export function createOrphan(given2: Work_, history: History): Found {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '224:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -418,21 +427,21 @@ export function unconfigured(given2: Work_, history: History): Found {
     const key = history.name
     work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
   }
-  work = alter(work, { namesakes: append(work.namesakes, nothing) })
+  work = alter(work, { namesakes: append(work.namesakes, noIndices) })
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
-  work = withResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '237:6').connects
+  work = unpackResource(work, size(work.cib.resources) - 1, null, history.number, true)
+  const h = itemAt(work.resources, r2, '244:6').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '237:46'), { shutdown: true }), '237:46'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '244:48'), { shutdown: true }), '244:48'),
     })
   } else {}
   if (work.options.stopRemoved) {
-    work = prefer(work, r2, null, negate(infinity), 'it is not configured any more')
+    work = addScore(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '241:5'), { managed: false }), '241:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '248:5'), { managed: false }), '248:5'),
     })
   }
   return Found$({ work, resource: r2 })
@@ -440,34 +449,34 @@ export function unconfigured(given2: Work_, history: History): Found {
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/unpack/history.mu:247)
+ * (spec/policy/unpack/history.mu:254)
  */
-export function withOutcomes(work: Work_, r: number, h: number, history: History): Work_ {
+export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const before2 = itemAt(work2.resources, r, '248:16').role
+  const before2 = itemAt(work2.resources, r, '255:16').role
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '249:3'), { role: unknown_ }), '249:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '256:3'), { role: unknown_ }), '256:3'),
   })
   let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
-    replay = read(replay, o)
+    replay = unpackEntry(replay, o)
   }
-  work2 = withMonitors(replay.work, r, h, history.outcomes)
-  work2 = withState(work2, r, h, replay.remedy)
-  const target = itemAt(work2.resources, r, '254:16').target
-  const next = itemAt(work2.resources, r, '255:14').next
+  work2 = recordActiveMonitors(replay.work, r, h, history.outcomes)
+  work2 = applyResourceState(work2, r, h, replay.remedy)
+  const target = itemAt(work2.resources, r, '261:16').target
+  const next = itemAt(work2.resources, r, '262:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '256:65'), { next: target }), '256:65'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '264:5'), { next: target }), '264:5'),
     })
   }
-  if (before2 > itemAt(work2.resources, r, '257:15').role) {
+  if (before2 > itemAt(work2.resources, r, '266:15').role) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '257:40'), { role: before2 }),
-        '257:40',
+        alter(itemAt(work2.resources, r, '266:40'), { role: before2 }),
+        '266:40',
       ),
     })
   }
@@ -476,18 +485,18 @@ export function withOutcomes(work: Work_, r: number, h: number, history: History
 
 /**
  * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/unpack/history.mu:261)
+ * (spec/policy/unpack/history.mu:270)
  */
-export function withMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
+export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.hosts, h, '262:10').online) {
+  if (!itemAt(work2.hosts, h, '271:10').online) {
     return work2
   }
-  const since = sinceStart(entries)
+  const since = lastStartIndex(entries)
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '265:13')
+    const o = itemAt(entries, i, '274:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
-      work2 = act(work2, r, recurring(o.interval), h, true).work
+      work2 = ensureAction(work2, r, monitorKey(o.interval), h, true).work
     }
   }
   return work2
@@ -495,15 +504,15 @@ export function withMonitors(work: Work_, r: number, h: number, entries: List<Ou
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:274)
+ * monitor implies one. (spec/policy/unpack/history.mu:283)
  */
-export function sinceStart(entries: List<Outcome>): number {
+export function lastStartIndex(entries: List<Outcome>): number {
   let stop: number = -1
   let start: number = -1
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '280:13')
+    const o = itemAt(entries, i, '289:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -517,31 +526,31 @@ export function sinceStart(entries: List<Outcome>): number {
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '292:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '301:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:297)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:306)
  */
-export function withState(work: Work_, r: number, h: number, onFail: string): Work_ {
+export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.hosts, h, '298:14')
-  const isActive = itemAt(work2.resources, r, '299:18').role > stopped
-  if (itemAt(work2.resources, r, '300:6').role !== unknown_) {
-    work2 = withProbe(work2, r, h)
+  const node = itemAt(work2.hosts, h, '307:14')
+  const isActive = itemAt(work2.resources, r, '308:18').role > stopped
+  if (itemAt(work2.resources, r, '309:6').role !== unknown_) {
+    work2 = markProbed(work2, r, h)
   }
-  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '301:64').managed) {
-    work2 = withLoss(work2, r, h)
+  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '310:64').managed) {
+    work2 = recoverFromOfflineNode(work2, r, h)
   }
-  const recovery: string = itemAt(work2.hosts, h, '304:21').unclean ? 'ignore' : onFail
-  work2 = remedied(work2, r, h, recovery, isActive)
-  const n = itemAt(work2.resources, r, '306:6').connects
+  const recovery: string = itemAt(work2.hosts, h, '313:21').unclean ? 'ignore' : onFail
+  work2 = applyOnFail(work2, r, h, recovery, isActive)
+  const n = itemAt(work2.resources, r, '315:6').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work2.resources, r, '306:48').failed && itemAt(work2.hosts, n, '306:77').unclean) {
+      if (itemAt(work2.resources, r, '315:50').failed && itemAt(work2.hosts, n, '315:79').unclean) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '307:5'), { heard: true }), '307:5'),
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '316:5'), { heard: true }), '316:5'),
         })
         break matched
       }
@@ -551,51 +560,51 @@ export function withState(work: Work_, r: number, h: number, onFail: string): Wo
     }
   }
   if (isActive) {
-    work2 = runsOn(onFail === 'ignore' ? withImportance(work2, r, h) : work2, r, h)
+    work2 = markActive(onFail === 'ignore' ? addNodePriority(work2, r, h) : work2, r, h)
     if (recovery !== 'ignore') {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '312:7'), { failed: true }), '312:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '321:7'), { failed: true }), '321:7'),
       })
       if (recovery !== 'demote' && recovery !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '313:57'), { stops: true }),
-            '313:57',
+            alter(itemAt(work2.resources, r, '322:57'), { stops: true }),
+            '322:57',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work2.acts, r, '316:14').items) {
-      if (itemAt(work2.actions, a, '317:10').task === 'Stop' && itemAt(work2.actions, a, '317:43').host === h) {
+    for (const a of itemAt(work2.acts, r, '325:14').items) {
+      if (itemAt(work2.actions, a, '326:10').task === 'Stop' && itemAt(work2.actions, a, '326:43').host === h) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '318:9'), { optional: true }), '318:9'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '327:9'), { optional: true }), '327:9'),
         })
       }
     }
-    if (itemAt(work2.resources, r, '321:8').alias !== null && itemAt(work2.resources, r, '321:44').number !== null) {
+    if (itemAt(work2.resources, r, '330:8').alias !== null && itemAt(work2.resources, r, '330:44').number !== null) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '322:7'), { renamed: false }),
-          '322:7',
+          alter(itemAt(work2.resources, r, '331:7'), { renamed: false }),
+          '331:7',
         ),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '323:7'), { alias: null }), '323:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '332:7'), { alias: null }), '332:7'),
       })
     }
   }
   work2 = given(
-    itemAt(work2.resources, r, '326:17').migration,
+    itemAt(work2.resources, r, '335:17').migration,
     it =>
       it !== null && (it.source === h &&
-        itemAt(work2.resources, r, '327:37').role === stopped &&
-        size(itemAt(work2.resources, r, '327:75').active) !== 0)
-        ? withRole(work2, r, started)
+        itemAt(work2.resources, r, '336:37').role === stopped &&
+        size(itemAt(work2.resources, r, '336:75').active) !== 0)
+        ? setRole(work2, r, started)
         : work2,
   )
   return work2
@@ -603,51 +612,51 @@ export function withState(work: Work_, r: number, h: number, onFail: string): Wo
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:335)
+ * count for the node of its container. (spec/policy/unpack/history.mu:344)
  */
-export function withImportance(work: Work_, r: number, h: number): Work_ {
+export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '336:18')
+  const resource = itemAt(work2.resources, r, '345:18')
   if (resource.priority === 0) {
     return work2
   }
   const nodes = given(
     containerOf(work2, h),
-    it => it !== null ? itemAt(work2.resources, it, '339:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work2.resources, it, '348:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
         n,
-        alter(itemAt(work2.hosts, n, '343:5'), {
+        alter(itemAt(work2.hosts, n, '352:5'), {
           importance: int(
-            int(itemAt(work2.hosts, n, '344:7').importance + resource.priority, '344:7') +
+            int(itemAt(work2.hosts, n, '352:31').importance + resource.priority, '352:31') +
               (resource.role === promoted ? 1 : 0),
-            '344:7',
+            '352:31',
           ),
         }),
-        '343:5',
+        '352:5',
       ),
     })
   }
   return work2
 }
 
-/** spec/policy/unpack/history.mu:348 */
-export function withRole(work: Work_, r: number, role: number): Work_ {
+/** spec/policy/unpack/history.mu:356 */
+export function setRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '348:52'), { role }), '348:52'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '356:61'), { role }), '356:61'),
   })
   return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:351)
+ * (spec/policy/unpack/history.mu:359)
  */
-export function withProbe(work: Work_, r: number, h: number): Work_ {
+export function markProbed(work: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
@@ -655,18 +664,18 @@ export function withProbe(work: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '352:3'), {
-            probed: union(itemAt(work2.resources, r, '352:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '360:3'), {
+            probed: union(itemAt(work2.resources, r, '360:31').probed, setOf<number>([h])),
           }),
-          '352:3',
+          '360:3',
         ),
       })
       work2 = given(
-        itemAt(work2.resources, r, '353:17').parent,
-        it => it !== null && !itemAt(work2.resources, r, '354:23').unique ? withProbe(work2, it, h) : work2,
+        itemAt(work2.resources, r, '361:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '362:23').unique ? markProbed(work2, it, h) : work2,
       )
       return work2
     },
-    '351:1',
+    '359:1',
   )
 }

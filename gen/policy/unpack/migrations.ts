@@ -3,12 +3,12 @@
 import { alter, append, first, get, given, includes, indices, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, same } from '../../../src/core/value.ts'
-import { forbid, prefer } from '../../policy/assign/node-scores.ts'
+import { addScore, banEverywhere } from '../../policy/assign/node-scores.ts'
 import type { Outcome } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Migration, type Resource, type Work_, started, stopped } from '../../policy/state.ts'
-import { recorded } from '../../policy/unpack/failures.ts'
-import { word } from '../../policy/values.ts'
+import { historyOn } from '../../policy/unpack/failures.ts'
+import { textValue } from '../../policy/values.ts'
 
 /**
  * Determines from history where a resource is active after a live migration that is complete, partial, dangling or failed
@@ -21,7 +21,7 @@ const { itemAt, nested, replaceAt, round } = partialOps(file)
 const Migration$ = maker<Migration>('source', 'target')
 
 /** spec/policy/unpack/migrations.mu:11 */
-export function hostNamed(work: Work_, name2: string | null): number | null {
+export function nodeNamed(work: Work_, name2: string | null): number | null {
   return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '12:52').name === name2)))
 }
 
@@ -29,7 +29,7 @@ export function hostNamed(work: Work_, name2: string | null): number | null {
  * Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending operation is the newest.
  * (spec/policy/unpack/migrations.mu:15)
  */
-export function newer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
+export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
   if (a.call < 0 && b.call < 0) {
     return false
   }
@@ -47,10 +47,10 @@ export function newer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
  * (spec/policy/unpack/migrations.mu:23)
  */
 export function movedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
-  return recorded(work, r, h).items.some(
+  return historyOn(work, r, h).items.some(
     o => !same(o, than) &&
       (o.task === 'start' || o.task === 'stop' || o.task === 'migrate_to' || o.task === 'migrate_from') &&
-      newer(o, than, h === from2)
+      isNewer(o, than, h === from2)
   )
 }
 
@@ -59,25 +59,25 @@ export function movedAfter(work: Work_, r: number, h: number, than: Outcome, fro
  * (spec/policy/unpack/migrations.mu:30)
  */
 export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
-  return recorded(work, r, h).items.some(
-    o => o.task === 'monitor' && o.code === 7 && o.status === 0 && newer(o, than, h === from2)
+  return historyOn(work, r, h).items.some(
+    o => o.task === 'monitor' && o.code === 7 && o.status === 0 && isNewer(o, than, h === from2)
   )
 }
 
 /**
  * Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is
  * dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
- * may be active on both nodes. (spec/policy/unpack/migrations.mu:36)
+ * may be active on both nodes. (spec/policy/unpack/migrations.mu:37)
  */
-export function migrated(work: Work_, r: number, h: number, o: Outcome): Work_ {
+export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
   let work2: Work_ = work
-  const target = hostNamed(work2, o.target)
+  const target = nodeNamed(work2, o.target)
   if (target === null) {
     return work2
   }
   const t = target ?? 0
   const arrival = first(
-    new List<Outcome>(recorded(work2, r, t).items.filter(a => a.task === 'migrate_from' && a.source === o.source)),
+    new List<Outcome>(historyOn(work2, r, t).items.filter(a => a.task === 'migrate_from' && a.source === o.source)),
   )
   const newerOnSource = movedAfter(work2, r, h, o, h)
   if (arrival !== null && newerOnSource) {
@@ -96,18 +96,18 @@ export function migrated(work: Work_, r: number, h: number, o: Outcome): Work_ {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '49:7'), { role: stopped }),
-            '49:7',
+            alter(itemAt(work2.resources, r, '50:7'), { role: stopped }),
+            '50:7',
           ),
         })
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '50:7'), {
-              dangling: append(itemAt(work2.resources, r, '50:44').dangling, h),
+            alter(itemAt(work2.resources, r, '51:7'), {
+              dangling: append(itemAt(work2.resources, r, '51:44').dangling, h),
             }),
-            '50:7',
+            '51:7',
           ),
         })
         return work2
@@ -119,74 +119,74 @@ export function migrated(work: Work_, r: number, h: number, o: Outcome): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '53:10'), { role: started }),
-          '53:10',
+          alter(itemAt(work2.resources, r, '54:10'), { role: started }),
+          '54:10',
         ),
       })
       break matched
     }
   }
-  const activeOnTarget = !newerOnTarget && itemAt(work2.hosts, t, '55:46').online
+  const activeOnTarget = !newerOnTarget && itemAt(work2.hosts, t, '56:46').online
   const failed: boolean = arrival !== null ? arrival.status !== -1 : false
   if (failed) {
-    work2 = activeOnTarget ? runsOn(work2, r, t) : lost(work2, r)
+    work2 = activeOnTarget ? markActive(work2, r, t) : markMigrationFailed(work2, r)
     return work2
   }
-  if (itemAt(work2.hosts, t, '64:6').online && size(recorded(work2, r, t)) === 0) {
+  if (itemAt(work2.hosts, t, '65:6').online && size(historyOn(work2, r, t)) === 0) {
     return work2
   }
   if (activeOnTarget) {
-    work2 = runsOn(work2, r, t)
-    if (itemAt(work2.hosts, h, '67:8').online) {
+    work2 = markActive(work2, r, t)
+    if (itemAt(work2.hosts, h, '68:8').online) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '67:31'), { migration: Migration$({ source: h, target: t }) }),
-          '67:31',
+          alter(itemAt(work2.resources, r, '68:31'), { migration: Migration$({ source: h, target: t }) }),
+          '68:31',
         ),
       })
     }
     return work2
   }
-  work2 = newerOnSource ? work2 : lost(work2, r)
+  work2 = newerOnSource ? work2 : markMigrationFailed(work2, r)
   return work2
 }
 
 /**
  * Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
- * (spec/policy/unpack/migrations.mu:74)
+ * (spec/policy/unpack/migrations.mu:75)
  */
-export function lost(work: Work_, r: number): Work_ {
+export function markMigrationFailed(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '75:3'), { failed: true }), '75:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '76:3'), { failed: true }), '76:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '76:3'), { stops: true }), '76:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '77:3'), { stops: true }), '77:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '77:3'), { migratable: false }), '77:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '78:3'), { migratable: false }), '78:3'),
   })
   return work2
 }
 
 /**
  * Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
- * and has history for it, none of it newer. (spec/policy/unpack/migrations.mu:82)
+ * and has history for it, none of it newer. (spec/policy/unpack/migrations.mu:83)
  */
-export function leftOver(work: Work_, r: number, h: number, o: Outcome): Work_ {
+export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
   let work2: Work_ = work
   const onSource = o.task === 'migrate_to'
-  const found = hostNamed(work2, onSource ? o.target : o.source)
+  const found = nodeNamed(work2, onSource ? o.target : o.source)
   if (found === null) {
     return work2
   }
   const other = found ?? 0
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '87:3'), { role: started }), '87:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '88:3'), { role: started }), '88:3'),
   })
-  const history = recorded(work2, r, other)
+  const history = historyOn(work2, r, other)
   const matching = first(
     new List<Outcome>(
       history.items.filter(
@@ -201,7 +201,7 @@ export function leftOver(work: Work_, r: number, h: number, o: Outcome): Work_ {
   const at2: number = matching === null ? h : other
   const superseded = movedAfter(work2, r, other, than, at2) || stoppedAfter(work2, r, other, than, at2)
   if (size(history) !== 0 && !superseded) {
-    work2 = itemAt(work2.hosts, other, '103:16').online ? runsOn(work2, r, other) : work2
+    work2 = itemAt(work2.hosts, other, '104:16').online ? markActive(work2, r, other) : work2
     return work2
   }
   if (onSource && !movedAfter(work2, r, h, o, h)) {
@@ -209,10 +209,10 @@ export function leftOver(work: Work_, r: number, h: number, o: Outcome): Work_ {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '107:5'), {
-          dangling: append(itemAt(work2.resources, r, '107:42').dangling, h),
+        alter(itemAt(work2.resources, r, '108:5'), {
+          dangling: append(itemAt(work2.resources, r, '108:42').dangling, h),
         }),
-        '107:5',
+        '108:5',
       ),
     })
   }
@@ -221,83 +221,83 @@ export function leftOver(work: Work_, r: number, h: number, o: Outcome): Work_ {
 
 /**
  * Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
- * (spec/policy/unpack/migrations.mu:112)
+ * (spec/policy/unpack/migrations.mu:113)
  */
-export function runsOn(work: Work_, r: number, h: number): Work_ {
+export function markActive(work: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      if (includes(itemAt(work2.resources, r, '113:11').active, h)) {
+      if (includes(itemAt(work2.resources, r, '114:11').active, h)) {
         return work2
       }
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '114:3'), {
-            active: append(itemAt(work2.resources, r, '114:38').active, h),
+          alter(itemAt(work2.resources, r, '115:3'), {
+            active: append(itemAt(work2.resources, r, '115:38').active, h),
           }),
-          '114:3',
+          '115:3',
         ),
       })
-      if (itemAt(work2.resources, r, '115:6').sort === 'Primitive' && itemAt(work2.hosts, h, '115:46').maintenance) {
+      if (itemAt(work2.resources, r, '116:6').sort === 'Primitive' && itemAt(work2.hosts, h, '116:49').maintenance) {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '116:5'), { managed: false }),
-            '116:5',
-          ),
-        })
-        work2 = alter(work2, {
-          resources: replaceAt(
-            work2.resources,
-            r,
-            alter(itemAt(work2.resources, r, '117:5'), { maintenance: true }),
+            alter(itemAt(work2.resources, r, '117:5'), { managed: false }),
             '117:5',
           ),
         })
+        work2 = alter(work2, {
+          resources: replaceAt(
+            work2.resources,
+            r,
+            alter(itemAt(work2.resources, r, '118:5'), { maintenance: true }),
+            '118:5',
+          ),
+        })
       }
-      const resource = itemAt(work2.resources, r, '119:18')
+      const resource = itemAt(work2.resources, r, '120:18')
       if (!resource.managed) {
-        work2 = prefer(work2, r, h, infinity, 'it is not managed, and runs there')
+        work2 = addScore(work2, r, h, infinity, 'it is not managed, and runs there')
         let ancestor: number | null = resource.parent
         for (let turn = 0; ancestor !== null; turn++) {
-          round(turn, 10, '123:5')
+          round(turn, 10, '124:5')
           const p = ancestor ?? 0
           work2 = alter(work2, {
             resources: replaceAt(
               work2.resources,
               p,
-              alter(itemAt(work2.resources, p, '125:7'), {
-                active: append(itemAt(work2.resources, p, '125:42').active, h),
+              alter(itemAt(work2.resources, p, '126:7'), {
+                active: append(itemAt(work2.resources, p, '126:42').active, h),
               }),
-              '125:7',
+              '126:7',
             ),
           })
-          ancestor = itemAt(work2.resources, p, '126:19').parent
+          ancestor = itemAt(work2.resources, p, '127:19').parent
         }
         return work2
       }
-      if (resource.sort === 'Primitive' && severally(work2, resource)) {
-        work2 = tooOften(work2, r)
+      if (resource.sort === 'Primitive' && isMultiplyActive(work2, resource)) {
+        work2 = applyMultipleActive(work2, r)
       }
-      work2 = given(resource.parent, it => it !== null ? runsOn(work2, it, h) : work2)
+      work2 = given(resource.parent, it => it !== null ? markActive(work2, it, h) : work2)
       return work2
     },
-    '112:1',
+    '113:1',
   )
 }
 
 /**
  * Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count.
- * (spec/policy/unpack/migrations.mu:138)
+ * (spec/policy/unpack/migrations.mu:141)
  */
-export function severally(work: Work_, resource: Resource): boolean {
+export function isMultiplyActive(work: Work_, resource: Resource): boolean {
   const counted = new List<number>(
     resource.active.items.filter(
       h => resource.needs === 'Fencing' ||
-        itemAt(work.hosts, h, '142:40').online && !itemAt(work.hosts, h, '142:69').unclean
+        itemAt(work.hosts, h, '145:43').online && !itemAt(work.hosts, h, '145:72').unclean
     ),
   )
   return size(counted) > 1
@@ -305,26 +305,26 @@ export function severally(work: Work_, resource: Resource): boolean {
 
 /**
  * Applies multiple-active=stop_only or block. actions/primitives.mu handles the values that restart the resource.
- * (spec/policy/unpack/migrations.mu:148)
+ * (spec/policy/unpack/migrations.mu:151)
  */
-export function tooOften(work: Work_, r: number): Work_ {
+export function applyMultipleActive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
-  const policy = get(itemAt(work2.resources, r, '149:20').meta, 'multiple-active')
+  const policy = get(itemAt(work2.resources, r, '152:20').meta, 'multiple-active')
   matched: {
     if (policy !== null) {
       if (policy.text === 'stop_only') {
-        work2 = forbid(work2, r, 'it runs twice, and multiple-active says to stop')
+        work2 = banEverywhere(work2, r, 'it runs twice, and multiple-active says to stop')
         break matched
       }
     }
     if (policy !== null) {
       if (policy.text === 'block') {
         const affected = given(
-          itemAt(work2.resources, r, '153:28').parent,
+          itemAt(work2.resources, r, '160:28').parent,
           it =>
-            it !== null && (itemAt(work2.resources, it, '154:23').sort !== 'Clone' &&
-              word(itemAt(work2.resources, it, '155:20').meta, 'multiple-active', '') === 'block')
-              ? itemAt(work2.resources, it, '155:81').members
+            it !== null && (itemAt(work2.resources, it, '161:23').sort !== 'Clone' &&
+              textValue(itemAt(work2.resources, it, '162:25').meta, 'multiple-active', '') === 'block')
+              ? itemAt(work2.resources, it, '162:86').members
               : List.of<number>(r),
         )
         for (const m of affected.items) {
@@ -332,8 +332,8 @@ export function tooOften(work: Work_, r: number): Work_ {
             resources: replaceAt(
               work2.resources,
               m,
-              alter(itemAt(work2.resources, m, '159:30'), { managed: false, blocked: true }),
-              '159:9',
+              alter(itemAt(work2.resources, m, '166:30'), { managed: false, blocked: true }),
+              '166:9',
             ),
           })
         }

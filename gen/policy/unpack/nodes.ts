@@ -6,7 +6,15 @@ import { List, type SortedMap, compare, maker, mapOf } from '../../../src/core/v
 import type { Cause } from '../../policy/actions/causes.ts'
 import type { Cib, NodeEntry, Peer, ResourceEntry } from '../../policy/cib.ts'
 import type { Host, Options, Reach } from '../../policy/state.ts'
-import { type Value, merged, nobody, room, score, truth, word } from '../../policy/values.ts'
+import {
+  type Value,
+  boolValue,
+  emptyContext,
+  merged,
+  scoreValue,
+  textValue,
+  utilizationOf,
+} from '../../policy/values.ts'
 
 /**
  * Determines whether each cluster node is online, pending, in standby, shutting down or unclean, from its `node_state` and
@@ -52,8 +60,8 @@ const Departed$ = maker<Cause>('kind')
 const UnknownState$ = maker<Cause>('kind')
 
 /** spec/policy/unpack/nodes.mu:10 */
-export function hostsOf(cib: Cib, options: Options): List<Host> {
-  return new List<Host>(cib.nodes.items.map(n => hostOf(cib, options, n)))
+export function unpackNodes(cib: Cib, options: Options): List<Host> {
+  return new List<Host>(cib.nodes.items.map(n => unpackNode(cib, options, n)))
 }
 
 /**
@@ -70,22 +78,22 @@ export function isSatellite(node: NodeEntry): boolean {
  * stopped. (spec/policy/unpack/nodes.mu:19)
  */
 export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
-  const all = merge(merged(node.permanent, nobody), merged(node.transient, nobody))
+  const all = merge(merged(node.permanent, emptyContext), merged(node.transient, emptyContext))
   const remote = Value$({ text: 'remote', truth: null, score: null, ms: null, number: null, thousandths: null })
   return isSatellite(node) ? merge(all, mapOf<string, Value>([['#kind', remote]])) : all
 }
 
 /** spec/policy/unpack/nodes.mu:25 */
-export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
+export function unpackNode(cib: Cib, options: Options, n: NodeEntry): Host {
   const attributes = attributesOf(n)
-  const kind: Reach = (isSatellite(n) ? 'Member' : reachOf(word(attributes, '#kind', 'cluster'))) as Reach
+  const kind: Reach = (isSatellite(n) ? 'Member' : nodeKindOf(textValue(attributes, '#kind', 'cluster'))) as Reach
   const fresh = Host$({
     name: n.name,
     reach: kind,
     connection: null,
     closed: kind === 'Guest' && cib.resources.items.some(e => e.name === n.name && inBundle(cib, e)),
     importance: 0,
-    score: score(attributes, '#score', 0),
+    score: scoreValue(attributes, '#score', 0),
     attributes,
     online: false,
     unclean: options.startupFencing && kind === 'Member',
@@ -96,17 +104,17 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     maintenance: false,
     pending: false,
     heard: false,
-    fenced: compare(word(attributes, '#fenced', '0'), '0') > 0,
+    fenced: compare(textValue(attributes, '#fenced', '0'), '0') > 0,
     renewed: false,
     maintained: false,
     absent: emptySet<number>(),
     load: 0,
-    free: room(attributes),
+    free: utilizationOf(attributes),
   })
   const p = n.peer
   if (p !== null) {
     if (kind === 'Member') {
-      return seen(cib, options, fresh, p)
+      return unpackNodeState(cib, options, fresh, p)
     }
   }
   {
@@ -122,85 +130,89 @@ export function inBundle(cib: Cib, e: ResourceEntry): boolean {
 }
 
 /** spec/policy/unpack/nodes.mu:64 */
-export function reachOf(kind: string): Reach {
+export function nodeKindOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
 /**
  * Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
- * (spec/policy/unpack/nodes.mu:67)
+ * (spec/policy/unpack/nodes.mu:68)
  */
-export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
+export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const node = alter(fresh, {
     unclean: false,
-    shutdown: word(fresh.attributes, 'shutdown', '0') !== '0',
-    standby: truth(fresh.attributes, 'standby', false),
-    maintenance: truth(fresh.attributes, 'maintenance', false),
+    shutdown: textValue(fresh.attributes, 'shutdown', '0') !== '0',
+    standby: boolValue(fresh.attributes, 'standby', false),
+    maintenance: boolValue(fresh.attributes, 'maintenance', false),
   })
-  const unpacked = options.fencing ? withFencing(cib, options, node, p) : withoutFencing(node, p)
+  const unpacked = options.fencing ? stateWithFencing(cib, options, node, p) : stateWithoutFencing(node, p)
   return unpacked.online && !options.quorate && options.policy === 'FenceAll'
-    ? unclean(unpacked, Inquorate$({ kind: 'Inquorate' }))
+    ? asUnclean(unpacked, Inquorate$({ kind: 'Inquorate' }))
     : unpacked
 }
 
-/** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:80) */
-export function withoutFencing(node: Host, p: Peer): Host {
+/** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:83) */
+export function stateWithoutFencing(node: Host, p: Peer): Host {
   if (p.member <= 0) {
     return node
   }
   if (p.online > 0) {
     return alter(node, { online: p.join === 'member' })
   }
-  return p.expected === 'member' && !node.shutdown ? unclean(node, ControllerDown$({ kind: 'ControllerDown' })) : node
+  return p.expected === 'member' && !node.shutdown ? asUnclean(node, ControllerDown$({ kind: 'ControllerDown' })) : node
 }
 
 /**
  * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
- * joining is pending. (spec/policy/unpack/nodes.mu:88)
+ * joining is pending. (spec/policy/unpack/nodes.mu:91)
  */
-export function withFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
+export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
   if (node.shutdown) {
     return alter(node, { online: p.online > 0 })
   }
   if (p.member < 0) {
-    return unclean(node, NeverSeen$({ kind: 'NeverSeen' }))
+    return asUnclean(node, NeverSeen$({ kind: 'NeverSeen' }))
   }
-  const seen2 = alter(node, { online: p.member > 0 })
-  const terminate = truth(node.attributes, 'terminate', compare(word(node.attributes, 'terminate', '0'), '0') > 0)
+  const seen = alter(node, { online: p.member > 0 })
+  const terminate = boolValue(
+    node.attributes,
+    'terminate',
+    compare(textValue(node.attributes, 'terminate', '0'), '0') > 0,
+  )
   if (p.join === 'nack' || p.join === 'banned') {
-    return unclean(seen2, Rejected$({ kind: 'Rejected' }))
+    return asUnclean(seen, Rejected$({ kind: 'Rejected' }))
   }
   if (terminate) {
     return p.member <= 0 && p.online <= 0 && p.join === 'down'
-      ? seen2
-      : unclean(seen2, Requested$({ kind: 'Requested' }))
+      ? seen
+      : asUnclean(seen, Requested$({ kind: 'Requested' }))
   }
   if ((p.expected ?? 'down') === 'down') {
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '98:86')
+      cib.now >= int(p.member + options.pending, '102:84')
     if (late) {
-      return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
+      return asUnclean(seen, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
     const joining = p.member > 0 || p.online > 0
-    return alter(seen2, { standby: seen2.standby || joining, pending: joining })
+    return alter(seen, { standby: seen.standby || joining, pending: joining })
   }
   if (p.member <= 0) {
-    return unclean(seen2, Departed$({ kind: 'Departed' }))
+    return asUnclean(seen, Departed$({ kind: 'Departed' }))
   }
   if (p.online <= 0) {
-    return unclean(seen2, ControllerDown$({ kind: 'ControllerDown' }))
+    return asUnclean(seen, ControllerDown$({ kind: 'ControllerDown' }))
   }
   if (p.join === 'member') {
-    return seen2
+    return seen
   }
   return p.join === 'pending' || p.join === 'down'
-    ? alter(seen2, { standby: true, pending: true })
-    : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
+    ? alter(seen, { standby: true, pending: true })
+    : asUnclean(seen, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:112) */
-export function unclean(node: Host, cause: Cause): Host {
+/** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:116) */
+export function asUnclean(node: Host, cause: Cause): Host {
   return alter(node, { unclean: true, cause: node.cause ?? cause })
 }

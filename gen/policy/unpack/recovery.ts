@@ -3,12 +3,12 @@
 import { alter, append, given, negate } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { maker } from '../../../src/core/value.ts'
-import { act, plain } from '../../policy/actions/actions.ts'
+import { ensureAction, taskKey } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { prefer } from '../../policy/assign/node-scores.ts'
+import { addScore } from '../../policy/assign/node-scores.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Work_, stopped } from '../../policy/state.ts'
-import { lost } from '../../policy/unpack/remotes.ts'
+import { markUnclean } from '../../policy/unpack/remotes.ts'
 
 /**
  * Carries out the recovery that on-fail prescribes for a failure found in history (see unpack/failures.mu), and marks for
@@ -26,19 +26,19 @@ const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
  * Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there.
  * (spec/policy/unpack/recovery.mu:11)
  */
-export function remedied(work: Work_, r: number, h: number, onFail: string, isActive: boolean): Work_ {
+export function applyOnFail(work: Work_, r: number, h: number, onFail: string, isActive: boolean): Work_ {
   let work2: Work_ = work
   if (onFail === 'demote') {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '14:7'), { failed: true }), '14:7'),
     })
-    work2 = act(work2, r, plain('Demote'), h, false).work
+    work2 = ensureAction(work2, r, taskKey('Demote'), h, false).work
   } else if (onFail === 'fence') {
-    work2 = lost(work2, h, FailedThere$({ kind: 'FailedThere', resource: r }))
+    work2 = markUnclean(work2, h, FailedThere$({ kind: 'FailedThere', resource: r }))
   } else if (onFail === 'reset') {
-    work2 = disconnected(work2, r, h, isActive)
+    work2 = recoverConnection(work2, r, h, isActive)
   } else if (onFail === 'container') {
-    work2 = contained(work2, r, h, isActive)
+    work2 = recoverContainer(work2, r, h, isActive)
   } else if (onFail === 'standby') {
     work2 = alter(work2, {
       hosts: replaceAt(
@@ -56,7 +56,7 @@ export function remedied(work: Work_, r: number, h: number, onFail: string, isAc
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '23:7'), { blocked: true }), '23:7'),
     })
   } else if (onFail === 'ban') {
-    work2 = prefer(work2, r, h, negate(infinity), 'it failed there')
+    work2 = addScore(work2, r, h, negate(infinity), 'it failed there')
   } else if (onFail === 'stop') {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '26:15'), { next: stopped }), '26:15'),
@@ -69,7 +69,7 @@ export function remedied(work: Work_, r: number, h: number, onFail: string, isAc
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:9'), { stops: true }), '30:9'),
       })
-      work2 = act(work2, r, plain('Stop'), h, false).work
+      work2 = ensureAction(work2, r, taskKey('Stop'), h, false).work
     }
   } else {
     // all is well
@@ -81,7 +81,7 @@ export function remedied(work: Work_, r: number, h: number, onFail: string, isAc
  * Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
  * reconnect_interval. (spec/policy/unpack/recovery.mu:40)
  */
-export function disconnected(work: Work_, r: number, h: number, isActive: boolean): Work_ {
+export function recoverConnection(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '41:3'), { failed: true }), '41:3'),
@@ -95,7 +95,7 @@ export function disconnected(work: Work_, r: number, h: number, isActive: boolea
       if (work2.options.fencing &&
         itemAt(work2.hosts, n, '45:9').reach === 'Remote' &&
         !itemAt(work2.hosts, n, '46:13').fenced) {
-        work2 = lost(work2, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
+        work2 = markUnclean(work2, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
         break matched
       }
     }
@@ -104,18 +104,18 @@ export function disconnected(work: Work_, r: number, h: number, isActive: boolea
     }
   }
   if (isActive) {
-    work2 = act(work2, r, plain('Stop'), h, false).work
+    work2 = ensureAction(work2, r, taskKey('Stop'), h, false).work
   }
   if (itemAt(work2.resources, r, '50:6').pause > 0) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '50:36'), { next: stopped }), '50:36'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '50:48'), { next: stopped }), '50:48'),
     })
   }
   return work2
 }
 
 /** Recovers a resource by restarting its container. (spec/policy/unpack/recovery.mu:54) */
-export function contained(work: Work_, r: number, h: number, isActive: boolean): Work_ {
+export function recoverContainer(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '55:3'), { failed: true }), '55:3'),
@@ -129,8 +129,8 @@ export function contained(work: Work_, r: number, h: number, isActive: boolean):
       it !== null
         ? itemAt(work2.resources, r, '59:10').bundle !== null
             ? alter(work2, { broken: append(work2.broken, it) })
-            : act(work2, it, plain('Stop'), h, false).work
-        : isActive ? act(work2, r, plain('Stop'), h, false).work : work2,
+            : ensureAction(work2, it, taskKey('Stop'), h, false).work
+        : isActive ? ensureAction(work2, r, taskKey('Stop'), h, false).work : work2,
   )
   return work2
 }
@@ -139,7 +139,7 @@ export function contained(work: Work_, r: number, h: number, isActive: boolean):
  * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
  * if fencing is enabled. (spec/policy/unpack/recovery.mu:67)
  */
-export function withLoss(work: Work_, r: number, h: number): Work_ {
+export function recoverFromOfflineNode(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
   const it = itemAt(work2.hosts, h, '68:9').reach
   if (it === 'Guest') {
@@ -149,7 +149,7 @@ export function withLoss(work: Work_, r: number, h: number): Work_ {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:7'), { stops: true }), '71:7'),
     })
-    work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
+    work2 = markUnclean(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
   } else {
     if (work2.options.fencing) {
       const fails: boolean = given(
@@ -161,7 +161,7 @@ export function withLoss(work: Work_, r: number, h: number): Work_ {
           hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '81:24'), { heard: false }), '81:24'),
         })
       }
-      work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))
+      work2 = markUnclean(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))
     }
   }
   return work2

@@ -4,11 +4,11 @@ import { alter, append, given, has, includes, indices, negate, pairs, size, take
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, compare } from '../../../src/core/value.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import { preferOne } from '../../policy/assign/node-scores.ts'
+import { addNodeScore } from '../../policy/assign/node-scores.ts'
 import type { Failures, Promotion } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Host, type Options, type Resource, type Work_, allNamed, started, stopped } from '../../policy/state.ts'
-import { merged, nobody, truth, word } from '../../policy/values.ts'
+import { boolValue, emptyContext, merged, textValue } from '../../policy/values.ts'
 
 /**
  * The state of Pacemaker Remote nodes, which follows from that of their connection resource (ocf:pacemaker:remote) and, for a
@@ -21,7 +21,7 @@ const { itemAt, replaceAt } = partialOps(file)
 
 /** The resource that runs a guest node, or None for other nodes. (spec/policy/unpack/remotes.mu:12) */
 export function containerOf(work: Work_, h: number): number | null {
-  const r = itemAt(work.hosts, h, '12:50').connection
+  const r = itemAt(work.hosts, h, '12:60').connection
   if (r !== null) return itemAt(work.resources, r, '13:14').container
   return null
 }
@@ -38,8 +38,8 @@ export function reachable(h: Host): boolean {
  * Whether the history of a remote or guest node can be read yet: its connection, and any container, must be known to be started.
  * With shutdown locks, a remote node's history is always read. (spec/policy/unpack/remotes.mu:24)
  */
-export function legible(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '24:46').connection
+export function isHistoryReadable(work: Work_, h: number): boolean {
+  const r = itemAt(work.hosts, h, '24:66').connection
   if (r === null) return false
   const c = itemAt(work.resources, r, '26:20').container
   if (c !== null) return itemAt(work.resources, r, '27:16').role === started &&
@@ -48,13 +48,13 @@ export function legible(work: Work_, h: number): boolean {
 }
 
 /** Updates a node's state from that of its connection. (spec/policy/unpack/remotes.mu:33) */
-export function reached(given2: Work_, h: number): Work_ {
-  const r = itemAt(given2.hosts, h, '33:47').connection
+export function updateFromConnection(given2: Work_, h: number): Work_ {
+  const r = itemAt(given2.hosts, h, '33:80').connection
   if (r === null) return given2
-  return withHost(
+  return setNode(
     given2,
     h,
-    byConnection(given2, itemAt(given2.hosts, h, '35:53'), itemAt(given2.resources, r, '35:69')),
+    stateFromConnection(given2, itemAt(given2.hosts, h, '35:59'), itemAt(given2.resources, r, '35:75')),
   )
 }
 
@@ -62,7 +62,7 @@ export function reached(given2: Work_, h: number): Work_ {
  * A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
  * if its container has failed or its connection runs on a lost node. (spec/policy/unpack/remotes.mu:40)
  */
-export function byConnection(work: Work_, node: Host, connection: Resource): Host {
+export function stateFromConnection(work: Work_, node: Host, connection: Resource): Host {
   const up = connection.role === started
   const seen = alter(node, { online: node.online || up, shutdown: node.shutdown || up && connection.next === stopped })
   const inside = given(
@@ -78,39 +78,39 @@ export function byConnection(work: Work_, node: Host, connection: Resource): Hos
   if (connection.role === stopped || inside.items.some(c2 => c2.role === stopped)) {
     return alter(seen, { online: false, renewed: false })
   }
-  const lost2 = size(inside) !== 0 &&
+  const lost = size(inside) !== 0 &&
     size(connection.active) === 1 &&
     connection.active.items.every(n => itemAt(work.hosts, n, '55:42').unclean && !itemAt(work.hosts, n, '55:72').online)
-  return lost2 ? alter(seen, { online: false, renewed: true }) : seen
+  return lost ? alter(seen, { online: false, renewed: true }) : seen
 }
 
 /**
  * Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
  * (spec/policy/unpack/remotes.mu:60)
  */
-export function heard(given2: Work_, h: number): Work_ {
+export function unpackRemoteAttributes(given2: Work_, h: number): Work_ {
   const node = itemAt(given2.hosts, h, '61:14')
   const managed: boolean = given(
     node.connection,
     it => it !== null ? itemAt(given2.resources, it, '63:16').managed : true,
   )
   const clean = node.renewed ? node : alter(node, { unclean: false, heard: true })
-  return withHost(
+  return setNode(
     given2,
     h,
     alter(clean, {
-      shutdown: node.shutdown || word(node.attributes, 'shutdown', '0') !== '0',
-      standby: truth(node.attributes, 'standby', false),
-      maintained: compare(word(node.attributes, '#maintained', '0'), '0') > 0,
-      maintenance: truth(node.attributes, 'maintenance', false) || !managed,
+      shutdown: node.shutdown || textValue(node.attributes, 'shutdown', '0') !== '0',
+      standby: boolValue(node.attributes, 'standby', false),
+      maintained: compare(textValue(node.attributes, '#maintained', '0'), '0') > 0,
+      maintenance: boolValue(node.attributes, 'maintenance', false) || !managed,
     }),
   )
 }
 
 /** spec/policy/unpack/remotes.mu:79 */
-export function withHost(work: Work_, h: number, node: Host): Work_ {
+export function setNode(work: Work_, h: number, node: Host): Work_ {
   let work2: Work_ = work
-  work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, node, '79:53') })
+  work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, node, '79:71') })
   return work2
 }
 
@@ -118,7 +118,7 @@ export function withHost(work: Work_, h: number, node: Host): Work_ {
  * Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
  * (spec/policy/unpack/remotes.mu:82)
  */
-export function withConnections(given2: Work_, unread: List<number>): Work_ {
+export function finishRemoteNodes(given2: Work_, unread: List<number>): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
     const r = itemAt(work.hosts, h, '85:8').connection
@@ -134,7 +134,7 @@ export function withConnections(given2: Work_, unread: List<number>): Work_ {
         })
       }
       if (includes(unread, h)) {
-        work = reached(unheard(work, h), h)
+        work = updateFromConnection(discardTransientState(work, h), h)
       }
     } else {}
   }
@@ -145,7 +145,7 @@ export function withConnections(given2: Work_, unread: List<number>): Work_ {
  * Discards a node's transient attributes, promotion scores and fail counts.
  * (spec/policy/unpack/remotes.mu:94)
  */
-export function unheard(work: Work_, h: number): Work_ {
+export function discardTransientState(work: Work_, h: number): Work_ {
   let work2: Work_ = work
   const node = itemAt(work2.cib.nodes, h, '95:14')
   work2 = alter(work2, {
@@ -162,7 +162,7 @@ export function unheard(work: Work_, h: number): Work_ {
     hosts: replaceAt(
       work2.hosts,
       h,
-      alter(itemAt(work2.hosts, h, '97:3'), { attributes: merged(node.permanent, nobody) }),
+      alter(itemAt(work2.hosts, h, '97:3'), { attributes: merged(node.permanent, emptyContext) }),
       '97:3',
     ),
   })
@@ -173,30 +173,30 @@ export function unheard(work: Work_, h: number): Work_ {
  * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
  * resources. (spec/policy/unpack/remotes.mu:102)
  */
-export function withFormerGuests(given2: Work_): Work_ {
+export function linkRemovedGuests(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const h2 of indices(given2.hosts).items.filter(
-    h => itemAt(given2.hosts, h, '107:11').reach === 'Remote' && itemAt(given2.hosts, h, '107:46').connection !== null
+    h => itemAt(given2.hosts, h, '104:51').reach === 'Remote' && itemAt(given2.hosts, h, '104:85').connection !== null
   )) {
-    const r = itemAt(given2.hosts, h2, '109:13').connection ?? 0
-    for (const name3 of pairs(itemAt(given2.hosts, h2, '110:38').attributes).filter(
+    const r = itemAt(given2.hosts, h2, '105:13').connection ?? 0
+    for (const name3 of pairs(itemAt(given2.hosts, h2, '106:38').attributes).filter(
       ([name2, v]) => v.text === '#launcher'
     ).map(([name2, v]) => name2)) {
       for (const c of take(allNamed(work, name3), 1).items) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '112:9'), { reach: 'Guest' }), '112:9'),
+          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '108:9'), { reach: 'Guest' }), '108:9'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '113:9'), { container: c }), '113:9'),
+          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '109:9'), { container: c }), '109:9'),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             c,
-            alter(itemAt(work.resources, c, '114:9'), {
-              contents: append(itemAt(work.resources, c, '114:46').contents, r),
+            alter(itemAt(work.resources, c, '110:9'), {
+              contents: append(itemAt(work.resources, c, '110:46').contents, r),
             }),
-            '114:9',
+            '110:9',
           ),
         })
       }
@@ -207,36 +207,36 @@ export function withFormerGuests(given2: Work_): Work_ {
 
 /**
  * Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
- * (spec/policy/unpack/remotes.mu:124)
+ * (spec/policy/unpack/remotes.mu:120)
  */
-export function lost(given2: Work_, h: number, cause: Cause): Work_ {
+export function markUnclean(given2: Work_, h: number, cause: Cause): Work_ {
   let work: Work_ = given2
   const c = containerOf(given2, h)
   if (c !== null) {
-    const container = itemAt(work.resources, c, '128:23')
+    const container = itemAt(work.resources, c, '124:23')
     if (!container.failed && container.managed) {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '130:9'), { renewed: true }), '130:9'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '126:9'), { renewed: true }), '126:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '131:9'), { failed: true }), '131:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '127:9'), { failed: true }), '127:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '132:9'), { stops: true }), '132:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '128:9'), { stops: true }), '128:9'),
       })
     }
   } else {
-    const node = itemAt(work.hosts, h, '136:18')
+    const node = itemAt(work.hosts, h, '132:18')
     if (node.cause === null && (node.reach === 'Remote' || !node.unclean)) {
-      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '138:9'), { cause }), '138:9') })
+      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '134:9'), { cause }), '134:9') })
       work = alter(work, { losses: append(work.losses, h) })
     }
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '141:7'), { unclean: true }), '141:7'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '137:7'), { unclean: true }), '137:7'),
     })
-    if (itemAt(work.hosts, h, '142:10').reach === 'Remote') {
+    if (itemAt(work.hosts, h, '138:10').reach === 'Remote') {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '142:42'), { renewed: true }), '142:42'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '138:41'), { renewed: true }), '138:41'),
       })
     }
   }
@@ -245,37 +245,37 @@ export function lost(given2: Work_, h: number, cause: Cause): Work_ {
 
 /**
  * Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced.
- * (spec/policy/unpack/remotes.mu:149)
+ * (spec/policy/unpack/remotes.mu:145)
  */
 export function mayFence(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '150:26').active.items.every(
-    n => itemAt(work.hosts, n, '150:52').online || byDevice(work, work.options, n)
+  if (c !== null) return itemAt(work.resources, c, '146:26').active.items.every(
+    n => itemAt(work.hosts, n, '146:52').online || mayFenceByDevice(work, work.options, n)
   )
-  return byDevice(work, work.options, h)
+  return mayFenceByDevice(work, work.options, h)
 }
 
 /**
  * Whether a fence device may fence a node. Without quorum, unless no-quorum-policy=ignore, only online nodes may be fenced. A
  * remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
- * have connected to it. (spec/policy/unpack/remotes.mu:157)
+ * have connected to it. (spec/policy/unpack/remotes.mu:153)
  */
-export function byDevice(work: Work_, options: Options, h: number): boolean {
+export function mayFenceByDevice(work: Work_, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
     return false
   }
   if (options.quorate || options.policy === 'Ignore') {
     return true
   }
-  return itemAt(work.hosts, h, '161:5').online &&
+  return itemAt(work.hosts, h, '157:5').online &&
     given(
-      itemAt(work.hosts, h, '162:17').connection,
+      itemAt(work.hosts, h, '158:17').connection,
       it =>
         it !== null
           ? options.fencesRemote ||
               indices(work.hosts).items.every(
-                n => itemAt(itemAt(work.resources, it, '165:49').scores, n, '165:49') === null ||
-                  itemAt(work.hosts, n, '165:88').online
+                n => itemAt(itemAt(work.resources, it, '161:49').scores, n, '161:49') === null ||
+                  itemAt(work.hosts, n, '161:88').online
               )
           : true,
     )
@@ -283,15 +283,15 @@ export function byDevice(work: Work_, options: Options, h: number): boolean {
 
 /**
  * Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
- * (spec/policy/unpack/remotes.mu:173)
+ * (spec/policy/unpack/remotes.mu:169)
  */
-export function onRing(given2: Work_, r: number): Work_ {
+export function banFromRemoteNodes(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    if ((itemAt(given2.hosts, h, '176:9').connection !== null ||
-      has(itemAt(given2.hosts, h, '176:62').attributes, '#satellite')) &&
-      itemAt(itemAt(given2.resources, r, '177:11').scores, h, '177:11') !== null) {
-      work = preferOne(work, r, h, negate(infinity), 'it has to run on the ring')
+    if ((itemAt(given2.hosts, h, '172:9').connection !== null ||
+      has(itemAt(given2.hosts, h, '172:62').attributes, '#satellite')) &&
+      itemAt(itemAt(given2.resources, r, '173:11').scores, h, '173:11') !== null) {
+      work = addNodeScore(work, r, h, negate(infinity), 'it has to run on the ring')
     }
   }
   return work
@@ -299,16 +299,20 @@ export function onRing(given2: Work_, r: number): Work_ {
 
 /**
  * After a connection is assigned, marks its node as online, or as shutting down if the connection will not run.
- * (spec/policy/unpack/remotes.mu:185)
+ * (spec/policy/unpack/remotes.mu:181)
  */
-export function connected(given2: Work_, r: number): Work_ {
-  const h = itemAt(given2.resources, r, '185:49').connects
+export function updateAssignedConnection(given2: Work_, r: number): Work_ {
+  const h = itemAt(given2.resources, r, '181:84').connects
   if (h === null) return given2
-  return withHost(given2, h, expected(itemAt(given2.hosts, h, '187:42'), itemAt(given2.resources, r, '187:58')))
+  return setNode(
+    given2,
+    h,
+    stateAfterAssignment(itemAt(given2.hosts, h, '183:53'), itemAt(given2.resources, r, '183:69')),
+  )
 }
 
-/** spec/policy/unpack/remotes.mu:190 */
-export function expected(node: Host, connection: Resource): Host {
+/** spec/policy/unpack/remotes.mu:186 */
+export function stateAfterAssignment(node: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
     ? alter(node, { shutdown: true })
     : alter(node, { online: true, unclean: node.unclean && node.heard })

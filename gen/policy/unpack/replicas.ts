@@ -5,7 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker } from '../../../src/core/value.ts'
 import { infinity } from '../../policy/scores.ts'
 import type { Replica, Work_ } from '../../policy/state.ts'
-import { type Value, score, word } from '../../policy/values.ts'
+import { type Value, scoreValue, textValue } from '../../policy/values.ts'
 
 /**
  * Links the parts of a bundle into replicas ("Bundles" in Pacemaker Explained). A replica is a container with an optional IP
@@ -18,15 +18,15 @@ const { itemAt, replaceAt } = partialOps(file)
 const Replica$ = maker<Replica>('container', 'address', 'connection', 'instance', 'host')
 
 /** Groups the members of a bundle by their replica number. (spec/policy/unpack/replicas.mu:9) */
-export function withReplicas(given2: Work_, bundle: number): Work_ {
+export function linkReplicas(given2: Work_, bundle: number): Work_ {
   let work: Work_ = given2
   const members = itemAt(given2.resources, bundle, '11:17').members
   const clone = last(new List<number>(members.items.filter(m => itemAt(given2.resources, m, '12:46').sort === 'Clone')))
   for (const m2 of members.items) {
     if (partOf(itemAt(given2.resources, m2, '14:15').meta) === 'container') {
-      const number2 = score(itemAt(given2.resources, m2, '15:26').meta, '#replica', 0)
+      const number2 = scoreValue(itemAt(given2.resources, m2, '15:31').meta, '#replica', 0)
       const others = new List<number>(
-        members.items.filter(o => score(itemAt(given2.resources, o, '16:52').meta, '#replica', -1) === number2),
+        members.items.filter(o => scoreValue(itemAt(given2.resources, o, '16:57').meta, '#replica', -1) === number2),
       )
       const connection = first(
         new List<number>(others.items.filter(o2 => itemAt(given2.resources, o2, '17:55').connects !== null)),
@@ -61,7 +61,7 @@ export function withReplicas(given2: Work_, bundle: number): Work_ {
           '33:7',
         ),
       })
-      work = onlyThere(work, instance, replica.host)
+      work = restrictToBundleNode(work, instance, replica.host)
     }
   }
   if (clone !== null) {
@@ -83,11 +83,11 @@ export function withReplicas(given2: Work_, bundle: number): Work_ {
 
 /** spec/policy/unpack/replicas.mu:43 */
 export function partOf(meta: SortedMap<string, Value>): string {
-  return word(meta, '#part', '')
+  return textValue(meta, '#part', '')
 }
 
 /** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/unpack/replicas.mu:46) */
-export function onlyThere(work: Work_, instance: number | null, node: number | null): Work_ {
+export function restrictToBundleNode(work: Work_, instance: number | null, node: number | null): Work_ {
   let work2: Work_ = work
   if (instance === null || node === null) {
     return work2
@@ -133,14 +133,14 @@ export function onlyThere(work: Work_, instance: number | null, node: number | n
 
 /** spec/policy/unpack/replicas.mu:56 */
 export function containers(work: Work_, bundle: number): List<number> {
-  return new List<number>(itemAt(work.resources, bundle, '56:75').replicas.items.map(p => p.container))
+  return new List<number>(itemAt(work.resources, bundle, '56:85').replicas.items.map(p => p.container))
 }
 
 /** The containers of a bundle, or the members of any other resource. (spec/policy/unpack/replicas.mu:59) */
 export function instancesIn(work: Work_, r: number): List<number> {
   return itemAt(work.resources, r, '60:6').sort === 'Bundle'
     ? containers(work, r)
-    : itemAt(work.resources, r, '60:69').members
+    : itemAt(work.resources, r, '60:72').members
 }
 
 /** The clone of the resource that runs inside a bundle's containers. (spec/policy/unpack/replicas.mu:63) */
@@ -158,18 +158,18 @@ export function cloneIn(work: Work_, bundle: number): number | null {
  * The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
  * (spec/policy/unpack/replicas.mu:67)
  */
-export function actor(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '67:37').inside ?? r
+export function roleHolder(work: Work_, r: number): number {
+  return itemAt(work.resources, r, '67:52').inside ?? r
 }
 
 /**
  * Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves.
  * (spec/policy/unpack/replicas.mu:70)
  */
-export function seat(work: Work_, h: number | null): number | null {
+export function containerNode(work: Work_, h: number | null): number | null {
   if (h !== null) {
     if (itemAt(work.hosts, h, '71:21').closed) {
-      const c = itemAt(work.hosts, h, '71:55').connection
+      const c = itemAt(work.hosts, h, '71:61').connection
       if (c !== null) {
         const container = itemAt(work.resources, c, '72:22').container
         if (container !== null) return itemAt(work.resources, container, '73:26').place

@@ -14,13 +14,22 @@ import {
   type Resource,
   type Spot,
   type Work_,
-  nothing,
+  noIndices,
   stopped,
   unknown_,
   unpromoted,
 } from '../../policy/state.ts'
-import { withReplicas } from '../../policy/unpack/replicas.ts'
-import { type Value, merged, nobody, room, score, time, truth, word } from '../../policy/values.ts'
+import { linkReplicas } from '../../policy/unpack/replicas.ts'
+import {
+  type Value,
+  boolValue,
+  durationValue,
+  emptyContext,
+  merged,
+  scoreValue,
+  textValue,
+  utilizationOf,
+} from '../../policy/values.ts'
 
 /**
  * Creates resources and clone instances from the CIB. This implements the resource meta-attributes, with their inheritance from
@@ -94,7 +103,7 @@ const Resource$ = maker<Resource>(
  * Appends the resource for CIB entry `e`, with all its members or instances.
  * (spec/policy/unpack/resources.mu:11)
  */
-export function withResource(
+export function unpackResource(
   given2: Work_,
   e: number,
   parent: number | null,
@@ -103,27 +112,27 @@ export function withResource(
 ): Work_ {
   return nested(
     () => {
-      return withMade(given2, alter(resourceOf(given2, e, parent, number2), { removed }))
+      return addResource(given2, alter(resourceOf(given2, e, parent, number2), { removed }))
     },
     '11:1',
   )
 }
 
 /** spec/policy/unpack/resources.mu:14 */
-export function withMade(work: Work_, resource: Resource): Work_ {
+export function addResource(work: Work_, resource: Resource): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       const r = size(work2.resources)
       work2 = alter(work2, {
         resources: append(work2.resources, resource),
-        acts: append(work2.acts, nothing),
-        wishes: append(work2.wishes, nothing),
-        followers: append(work2.followers, nothing),
+        acts: append(work2.acts, noIndices),
+        wishes: append(work2.wishes, noIndices),
+        followers: append(work2.followers, noIndices),
       })
       const entry = valueAt(work2.entries, resource.name, '22:15')
       work2 = alter(work2, {
-        namesakes: replaceAt(work2.namesakes, entry, append(itemAt(work2.namesakes, entry, '23:35'), r), '23:3'),
+        namesakes: replaceAt(work2.namesakes, entry, append(itemAt(work2.namesakes, entry, '23:42'), r), '23:3'),
       })
       const p = resource.parent
       if (p !== null) {
@@ -159,15 +168,15 @@ export function withMade(work: Work_, resource: Resource): Work_ {
       const members = itemAt(work2.cib.resources, resource.entry, '33:17').members
       if (resource.sort === 'Clone') {
         const instance = resourceOf(work2, itemAt(members, 0, '35:37'), r, 0)
-        for (const i of range(0, int(Math.max(1, instances(work2, r)) - 1, '36:19'), '36:14').items) {
-          work2 = withMade(work2, alter(instance, { number: i }))
+        for (const i of range(0, int(Math.max(1, cloneMax(work2, r)) - 1, '36:19'), '36:14').items) {
+          work2 = addResource(work2, alter(instance, { number: i }))
         }
       } else {
         for (const m of members.items) {
-          work2 = withResource(work2, m, r, resource.number, resource.removed)
+          work2 = unpackResource(work2, m, r, resource.number, resource.removed)
         }
       }
-      work2 = resource.sort === 'Bundle' ? withReplicas(work2, r) : work2
+      work2 = resource.sort === 'Bundle' ? linkReplicas(work2, r) : work2
       return work2
     },
     '14:1',
@@ -183,13 +192,13 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
   const options = work.options
   const meta = metaOf(work, entry, parent)
   const isUnique: boolean = parent !== null && itemAt(work.resources, parent, '51:19').sort !== 'Bundle'
-    ? itemAt(work.resources, parent, '51:55').unique
-    : entry.sort !== 'Clone' || unique(work.cib, entry, meta)
-  const maintenance = options.maintenance || truth(meta, 'maintenance', false)
+    ? itemAt(work.resources, parent, '51:58').unique
+    : entry.sort !== 'Clone' || isGloballyUnique(work.cib, entry, meta)
+  const maintenance = options.maintenance || boolValue(meta, 'maintenance', false)
   const device = entry.class === 'stonith'
   const connects = nodeOf(work, entry)
   const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '58:16').reach === 'Remote' : false
-  const promotable = truth(meta, 'promotable', false) && (entry.sort === 'Clone' || number2 !== null)
+  const promotable = boolValue(meta, 'promotable', false) && (entry.sort === 'Clone' || number2 !== null)
   return Resource$({
     name: entry.name,
     number: number2,
@@ -201,9 +210,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     members: List.of<number>(),
     class: entry.class,
     meta,
-    uses: entry.sort === 'Primitive' ? room(meta) : emptyMap<string, number>(),
+    uses: entry.sort === 'Primitive' ? utilizationOf(meta) : emptyMap<string, number>(),
     operations: entry.operations,
-    managed: !maintenance && truth(meta, 'is-managed', true),
+    managed: !maintenance && boolValue(meta, 'is-managed', true),
     blocked: false,
     maintenance,
     removed: false,
@@ -211,37 +220,37 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     stops: false,
     starting: false,
     unique: isUnique,
-    notify: truth(meta, 'notify', false),
+    notify: boolValue(meta, 'notify', false),
     promotable,
-    migratable: truth(meta, 'allow-migrate', remote),
-    critical: truth(meta, 'critical', true),
+    migratable: boolValue(meta, 'allow-migrate', remote),
+    critical: boolValue(meta, 'critical', true),
     device,
     connects,
-    pause: time(meta, '#pause', 0),
+    pause: durationValue(meta, '#pause', 0),
     container: null,
     contents: List.of<number>(),
     bundle: parent !== null
       ? itemAt(work.resources, parent, '93:21').sort === 'Bundle'
           ? parent
-          : itemAt(work.resources, parent, '93:71').bundle
+          : itemAt(work.resources, parent, '93:74').bundle
       : null,
     replicas: List.of<Replica>(),
     inside: null,
     cast: false,
-    needs: needOf(options, word(meta, 'requires', ''), device || connects !== null),
+    needs: requiresOf(options, textValue(meta, 'requires', ''), device || connects !== null),
     needsUnfencing: options.unfencing &&
       options.fencing &&
       !device &&
-      word(meta, 'requires', connects === null ? 'unfencing' : 'quorum') === 'unfencing',
+      textValue(meta, 'requires', connects === null ? 'unfencing' : 'quorum') === 'unfencing',
     lock: null,
     ignoresFailures: false,
-    priority: score(meta, 'priority', 0),
+    priority: scoreValue(meta, 'priority', 0),
     promotion: 0,
-    stickiness: score(meta, 'resource-stickiness', number2 !== null ? 1 : 0),
-    threshold: thresholdOf(score(meta, 'migration-threshold', infinity)),
-    target: targetOf(meta, promotable),
+    stickiness: scoreValue(meta, 'resource-stickiness', number2 !== null ? 1 : 0),
+    threshold: thresholdOf(scoreValue(meta, 'migration-threshold', infinity)),
+    target: targetRoleOf(meta, promotable),
     role: stopped,
-    next: targetOf(meta, promotable),
+    next: targetRoleOf(meta, promotable),
     active: List.of<number>(),
     probed: emptySet<number>(),
     pendingAt: null,
@@ -257,7 +266,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
           : node.score
       ),
     ),
-    counts: nothing,
+    counts: noIndices,
     place: null,
     assigned: false,
     busy: false,
@@ -266,7 +275,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
 
 /**
  * The node of a connection resource, which has the same name as the resource.
- * (spec/policy/unpack/resources.mu:135)
+ * (spec/policy/unpack/resources.mu:136)
  */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
@@ -274,14 +283,14 @@ export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '137:52').name === entry.name &&
-              itemAt(work.hosts, h, '137:89').reach !== 'Member'
+            h => itemAt(work.hosts, h, '139:43').name === entry.name &&
+              itemAt(work.hosts, h, '139:80').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/unpack/resources.mu:139 */
+/** spec/policy/unpack/resources.mu:142 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
@@ -289,31 +298,31 @@ export function numberOf(value: Value | null): number | null {
 
 /**
  * Links each primitive to the container that it runs in. The members of groups and clones inherit the setting.
- * (spec/policy/unpack/resources.mu:145)
+ * (spec/policy/unpack/resources.mu:148)
  */
-export function withContainers(given2: Work_): Work_ {
+export function linkContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const containerEntry = numberOf(get(itemAt(given2.resources, r, '148:39').meta, '#container'))
-    if (containerEntry !== null && size(itemAt(given2.resources, r, '149:35').members) === 0) {
-      for (const c of itemAt(given2.namesakes, containerEntry ?? 0, '150:16').items) {
+    const containerEntry = numberOf(get(itemAt(given2.resources, r, '151:39').meta, '#container'))
+    if (containerEntry !== null && size(itemAt(given2.resources, r, '152:35').members) === 0) {
+      for (const c of itemAt(given2.namesakes, containerEntry ?? 0, '153:16').items) {
         if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '152:11'), { container: c }),
-              '152:11',
+              alter(itemAt(work.resources, r, '155:11'), { container: c }),
+              '155:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '153:11'), {
-                contents: append(itemAt(work.resources, c, '153:48').contents, r),
+              alter(itemAt(work.resources, c, '156:11'), {
+                contents: append(itemAt(work.resources, c, '156:48').contents, r),
               }),
-              '153:11',
+              '156:11',
             ),
           })
         }
@@ -323,23 +332,23 @@ export function withContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/unpack/resources.mu:161 */
+/** spec/policy/unpack/resources.mu:164 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
 /**
  * The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
- * (spec/policy/unpack/resources.mu:164)
+ * (spec/policy/unpack/resources.mu:167)
  */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
-  const context = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '167:16').meta : emptyMap<string, Value>()
+  const context = alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
+  const inherited = parent !== null ? itemAt(work.resources, parent, '170:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, context)
   let ancestor: number | null = entry.parent
   for (let turn = 0; ancestor !== null; turn++) {
-    round(turn, 10, '172:3')
-    const e = itemAt(work.cib.resources, ancestor ?? 0, '173:13')
+    round(turn, 10, '175:3')
+    const e = itemAt(work.cib.resources, ancestor ?? 0, '176:13')
     own = merge(merged(e.meta, context), own)
     ancestor = e.parent
   }
@@ -348,29 +357,30 @@ export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null)
 
 /**
  * Whether a clone is globally unique. The default is true if clone-node-max is above 1.
- * (spec/policy/unpack/resources.mu:181)
+ * (spec/policy/unpack/resources.mu:184)
  */
-export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
-  return truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1) && mayDiffer(cib, clone)
+export function isGloballyUnique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
+  return boolValue(meta, 'globally-unique', scoreValue(meta, 'clone-node-max', 1) > 1) &&
+    supportsUniqueClones(cib, clone)
 }
 
-/** Only OCF and fence agents support globally unique clones. (spec/policy/unpack/resources.mu:185) */
-export function mayDiffer(cib: Cib, entry: ResourceEntry): boolean {
+/** Only OCF and fence agents support globally unique clones. (spec/policy/unpack/resources.mu:188) */
+export function supportsUniqueClones(cib: Cib, entry: ResourceEntry): boolean {
   return nested(
     () => {
       return size(entry.members) === 0
         ? entry.class === 'ocf' || entry.class === 'stonith'
-        : entry.members.items.every(m => mayDiffer(cib, itemAt(cib.resources, m, '187:50')))
+        : entry.members.items.every(m => supportsUniqueClones(cib, itemAt(cib.resources, m, '190:61')))
     },
-    '185:1',
+    '188:1',
   )
 }
 
 /**
  * The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
- * (spec/policy/unpack/resources.mu:190)
+ * (spec/policy/unpack/resources.mu:193)
  */
-export function needOf(options: Options, requires: string, device: boolean): Need {
+export function requiresOf(options: Options, requires: string, device: boolean): Need {
   if (requires === 'nothing') {
     return 'Nothing'
   }
@@ -391,10 +401,10 @@ export function needOf(options: Options, requires: string, device: boolean): Nee
 
 /**
  * The highest role that target-role allows, or `unknown` if there is no limit.
- * (spec/policy/unpack/resources.mu:200)
+ * (spec/policy/unpack/resources.mu:203)
  */
-export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
-  const role = word(meta, 'target-role', 'started')
+export function targetRoleOf(meta: SortedMap<string, Value>, promotable: boolean): number {
+  const role = textValue(meta, 'target-role', 'started')
   if (role === 'stopped') {
     return stopped
   }
@@ -403,15 +413,15 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 
 /**
  * clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
- * of bundles that are configured after the clone. (spec/policy/unpack/resources.mu:210)
+ * of bundles that are configured after the clone. (spec/policy/unpack/resources.mu:213)
  */
-export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '211:18')
+export function cloneMax(work: Work_, clone: number): number {
+  const resource = itemAt(work.resources, clone, '214:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
   if (has(resource.meta, 'clone-max')) {
-    return Math.max(0, score(resource.meta, 'clone-max', 1))
+    return Math.max(0, scoreValue(resource.meta, 'clone-max', 1))
   }
   return Math.max(
     1,
@@ -425,46 +435,46 @@ export function instances(work: Work_, clone: number): number {
 
 /**
  * clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host.
- * (spec/policy/unpack/resources.mu:223)
+ * (spec/policy/unpack/resources.mu:230)
  */
-export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '224:18')
+export function cloneNodeMax(work: Work_, clone: number): number {
+  const resource = itemAt(work.resources, clone, '231:18')
   if (resource.sort === 'Bundle') {
-    return score(resource.meta, '#replicas-per-host', 1)
+    return scoreValue(resource.meta, '#replicas-per-host', 1)
   }
-  return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
+  return resource.unique ? Math.max(0, scoreValue(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/unpack/resources.mu:229 */
-export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '230:14').meta
-  return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
+/** spec/policy/unpack/resources.mu:236 */
+export function promotedMax(work: Work_, clone: number): number {
+  const meta = itemAt(work.resources, clone, '237:14').meta
+  return Math.max(0, scoreValue(meta, 'promoted-max', scoreValue(meta, 'master-max', 1)))
 }
 
-/** spec/policy/unpack/resources.mu:234 */
-export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '235:14').meta
-  return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
+/** spec/policy/unpack/resources.mu:241 */
+export function promotedNodeMax(work: Work_, clone: number): number {
+  const meta = itemAt(work.resources, clone, '242:14').meta
+  return Math.max(0, scoreValue(meta, 'promoted-node-max', scoreValue(meta, 'master-node-max', 1)))
 }
 
 /**
  * Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
- * (spec/policy/unpack/resources.mu:240)
+ * (spec/policy/unpack/resources.mu:247)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '240:52').meta, 'collocated', true)
+  return boolValue(itemAt(work.resources, group, '247:66').meta, 'collocated', true)
 }
 
-/** spec/policy/unpack/resources.mu:241 */
+/** spec/policy/unpack/resources.mu:248 */
 export function ordered(work: Work_, r: number): boolean {
-  return truth(
-    itemAt(work.resources, r, '241:46').meta,
+  return boolValue(
+    itemAt(work.resources, r, '249:13').meta,
     'ordered',
-    itemAt(work.resources, r, '241:81').sort === 'Group',
+    itemAt(work.resources, r, '249:48').sort === 'Group',
   )
 }
 
-/** spec/policy/unpack/resources.mu:242 */
+/** spec/policy/unpack/resources.mu:250 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '242:54').meta, 'interleave', false)
+  return boolValue(itemAt(work.resources, clone, '250:68').meta, 'interleave', false)
 }

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '1399e211532548cd54fafe0a4614c9206b0d50361a607d8e2a022c79923e800a',
+  hash: '807e8518290161b5118d65f2352fc1fd95f3b82b0b3610076d6ac2a99b2d8aa6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '049c80f6794dd7cd00abebb25d4fda91bfecac16413d4b1d76942adfcde7cfc0',
+  hash: 'cd08df17af63561f9b402cbadf35726d66fa9e12d569662970a7a63fc69b0d96',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -134,7 +134,7 @@ part of Controller {
       if n in keys(before.hosts) {
         let old = before.cib.nodes[before.hosts[n]]
         cib.nodes[h] := withNodeHistory(
-          cib.nodes[h] with { peer: old.peer },
+          cib.nodes[h] with { nodeState: old.nodeState },
           withOutdatedParameters(nodeHistoryOf(old), changed)
         )
       } else if n in keys(reports) {

@@ -4,7 +4,7 @@
 /// transitions while their state is not settled.
 
 use policy/unpack/options: optionsOf
-use policy/values: time
+use policy/values: durationValue
 use cluster/fencer: Reappeared
 use cluster/peers: asLost, isClean, isOnline, asOnline
 use cluster/remote-messages: Directive
@@ -26,8 +26,8 @@ part of Controller {
     emit SatellitesExpected(
       satellites,
       unclean: { n for h, n in remotes where not isClean(cib.nodes[h]) },
-      acting: quorum() or optionsOf(cib).policy == Ignore,
-      wait: time(settings(), "satellite-grace", 20_000) * 1ms,
+      acting: quorum() or optionsOf(cib).noQuorumPolicy == Ignore,
+      wait: durationValue(settings(), "satellite-grace", 20_000) * 1ms,
       redefined: redefined
     )
   }

@@ -4,14 +4,14 @@
 /// then submits a `Barrier`. When that is answered, all members have recorded the shutdown, and the daemon exits. If the shutdown is
 /// blocked, the timer `escalation` makes the daemon exit uncleanly.
 
-use policy/values: time
+use policy/values: durationValue
 use cluster/outcomes: withTransientValue
 use cluster/peers: activeIn
 use cluster/messages: SubmitRequest, RequestAnswered, ShutdownEscalated, Drain, booleanValue, shutdownBarrierId
 
 part of Controller {
   /// The `shutdown-escalation` property.
-  fn patience(): duration = time(settings(), "shutdown-escalation", 1_200_000) * 1ms
+  fn patience(): duration = durationValue(settings(), "shutdown-escalation", 1_200_000) * 1ms
 
   on SubmitRequest(order) {
     when order == RequestShutdown else "the request is not a shutdown"

@@ -56,7 +56,7 @@ part of Controller {
     let absences = {
       n: absenceOf(cib.nodes[h], get(asOf, n) ?? 0)
       for n, h in cluster.hosts - members
-      where cib.nodes[h].peer != None
+      where cib.nodes[h].nodeState != None
     }
     let mine = MemberStatus(
       quorate: quorate,

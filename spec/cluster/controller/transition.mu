@@ -3,7 +3,7 @@
 /// `afterEvent` runs after each event. If the transition is aborted and its actions have ended, `computeTransition` runs the scheduler.
 /// `advance` then fires the steps whose predecessors have finished. Every member tracks every step, and executes only its own.
 
-use policy/values: time
+use policy/values: durationValue
 use cluster/outcomes: Job, NodeHistory, sameResource, withPendingOperation, withFailuresCleared, withoutHistory,
   withoutMonitor, busy, cancelsMonitors, outcomesOf
 use cluster/fence-levels: barredOn
@@ -165,7 +165,7 @@ part of Controller {
     backlog := {}
     routes := routesOf(steps, transition.work)
     unabortableSteps := unabortable(steps, transition.work)
-    delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
+    delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
     for ticket, done in vacant {
       vacant[ticket] := not partial and isVacated(transition.work, all, ticket)
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
@@ -187,7 +187,7 @@ part of Controller {
     Request(
       name: replica.cluster.cib.nodes[host].name,
       action: action,
-      timeout: time(settings(), "fencing-timeout", time(settings(), "stonith-timeout", 60_000)),
+      timeout: durationValue(settings(), "fencing-timeout", durationValue(settings(), "stonith-timeout", 60_000)),
       delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
       barred: barred,
       succeeded: {}

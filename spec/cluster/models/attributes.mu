@@ -51,7 +51,7 @@ machine AttributeCalls {
   on RunAgent(job) {
     if job.task == "promote" { emit PromotedByScore(resource: job.name) }
     if job.task == "start" and config.atStart { score(self) }
-    when job.notifies is Some(key) and key.moment == "post" else "the operation is not a post-notification"
+    when job.notifies is Some(key) and key.qualifier == "post" else "the operation is not a post-notification"
     notified := true
   }
   on Announced(msg) {

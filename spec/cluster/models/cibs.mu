@@ -1,13 +1,13 @@
 /// Small CIBs for the controller's models.
 
 use policy/cib: Cib, NodeEntry, Operation, Promotion, ResourceEntry, Ticket
-use policy/values: Block, Rule, Value
+use policy/values: NameValueSet, Rule, Value
 use cluster/messages: Cluster
 
 const whenever: Rule = Known(true)
 fn value(t: text, truth: bool?, ms: int?): Value =
   Value(text: t, truth: truth, score: None, ms: ms, number: None, thousandths: None)
-fn set(values: map<text, Value>): list<Block> = [Block(rule: whenever, values: values)]
+fn set(values: map<text, Value>): list<NameValueSet> = [NameValueSet(rule: whenever, values: values)]
 
 fn trialNode(name: text): NodeEntry =
   NodeEntry(
@@ -17,7 +17,7 @@ fn trialNode(name: text): NodeEntry =
     failures: [],
     promotions: [],
     health: [],
-    peer: None
+    nodeState: None
   )
 
 /// A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors.
@@ -34,7 +34,7 @@ fn trial(names: list<text>, fencing: bool, watched: list<int>): Cib =
     resources: [
       ResourceEntry(
         name: "web",
-        sort: Primitive,
+        variant: Primitive,
         parent: None,
         members: [],
         class: "ocf",
@@ -72,14 +72,16 @@ fn promotable(given: Cluster, notify: bool): Cluster {
   return given with {
     cib: given.cib with {
       nodes: [n with { promotions: [Promotion(name: "web", number: None, score: 5)] } for n in given.cib.nodes],
-      resources: [web with { name: "webs", sort: Clone, members: [1], meta: meta }, web with { parent: Some(0) }]
+      resources: [web with { name: "webs", variant: Clone, members: [1], meta: meta }, web with { parent: Some(0) }]
     }
   }
 }
 
 /// `web` depends on the ticket `shop`.
 fn ticketed(given: Cluster, loss: text): Cluster =
-  given with { cib: given.cib with { constraints: [Needs(Ticket(ticket: "shop", resource: 0, role: 0, loss: loss))] } }
+  given with {
+    cib: given.cib with { constraints: [RscTicket(Ticket(ticket: "shop", resource: 0, role: 0, loss: loss))] }
+  }
 
 /// Adds an unrelated resource whose start never ends.
 fn withStuck(given: Cluster): Cluster =

@@ -144,7 +144,7 @@ model PairRejoins of ClusterGuarantees {
         and not a.released
         and b.id != a.id
         and b.id in keys(3.rings)
-        and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
+        and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].nodeState != None
         and b.served
         and not b.released
   expect holds, distinct 9_135

@@ -3,23 +3,25 @@
 
 use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, withinLimit
-use policy/unpack/resources: promotions
-use policy/state: Work, topOf
+use policy/unpack/resources: promotedMax
+use policy/state: SchedulerState, topOf
 use cluster/controller: ReadyToExit
 use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/remote-executor: RemoteStarted
 
 /// How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
-fn limitsIn(work: Work): map<Role, int> {
+fn limitsIn(work: SchedulerState): map<Role, int> {
   var limits: map<Role, int> = {}
   for r in indices(work.resources) {
     let resource = work.resources[r]
     let top = work.resources[topOf(work, r)]
-    if resource.sort == Primitive and not resource.device and (resource.needs == Fencing or not work.options.fencing) {
-      if top.sort != Clone { limits[Role(resource: resource.name, promoted: false)] := 1 }
+    if resource.variant == Primitive
+      and not resource.isFenceDevice
+      and (resource.requires == Fencing or not work.options.fencing) {
+      if top.variant != Clone { limits[Role(resource: resource.name, promoted: false)] := 1 }
       if top.promotable {
-        limits[Role(resource: resource.name, promoted: true)] := promotions(work, topOf(work, r))
+        limits[Role(resource: resource.name, promoted: true)] := promotedMax(work, topOf(work, r))
       }
     }
   }

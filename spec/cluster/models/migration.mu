@@ -69,7 +69,7 @@ machine GuestAgent {
   timer copies(job: Job) = 1s
 
   on Planned(transition, cluster) {
-    let assigned = { r.place for r in transition.work.resources where r.sort == Primitive }
+    let assigned = { r.assignedNode for r in transition.work.resources where r.variant == Primitive }
     target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self
   }
   on RunAgent(job) {
@@ -171,7 +171,7 @@ fn guestClone(count: int): Cluster {
   let cib = trial(take(["b", "a", "c"], count), true, [10_000])
   let guest = cib.resources[0]
   let meta = set({ "clone-max": value("1", None, None) with { score: Some(1) } })
-  let clone = guest with { name: "guests", sort: Clone, members: [1], meta: meta, operations: [] }
+  let clone = guest with { name: "guests", variant: Clone, members: [1], meta: meta, operations: [] }
   return migrating(sized(count) with { cib: cib with { resources: [clone, guest with { parent: Some(0) }] } })
 }
 

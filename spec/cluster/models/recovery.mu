@@ -108,7 +108,7 @@ fn grouped(): Cluster {
   let member: ResourceEntry = cib.resources[0] with { parent: Some(0) }
   let tries: Value = value("3", None, None) with { score: Some(threshold), number: Some(threshold) }
   let resources = [
-    member with { name: "group", sort: Group, parent: None, members: [1, 2], operations: [] },
+    member with { name: "group", variant: Group, parent: None, members: [1, 2], operations: [] },
     member with { name: "base", meta: set({ "migration-threshold": tries }) },
     member with { name: "service", operations: [] }
   ]

@@ -36,7 +36,7 @@ fn besideSatellite(members: int): Cluster {
   var cluster = withSatellite(members)
   let there: Rule = Attribute(name: "#satellite", test: Defined, than: value("", None, None), as: Text)
   let ban = Location(name: "", resource: 0, role: 0, rule: there, score: -infinity, attribute: None, discovery: "")
-  cluster.cib.constraints := [Places(ban)]
+  cluster.cib.constraints := [RscLocation(ban)]
   return cluster
 }
 

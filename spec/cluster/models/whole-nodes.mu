@@ -5,7 +5,7 @@ use satellite/stacks: CorosyncSatellite
 use cluster/messages: Cluster
 use cluster/migration: migratable
 use cluster/outcomes: NodeHistory, runs
-use policy/cib: Cib, Outcome
+use policy/cib: Cib, OpHistoryEntry
 use cluster/models/cibs: cluster
 use cluster/properties: ChangesKept
 use cluster/models/evidence: RecordedActivity, RecordedFencing
@@ -16,11 +16,11 @@ use satellite/models/satellite: Bonds, Forwarded
 /// The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
 /// after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
 fn alone(own: NodeHistory, cib: Cib): set<text> =
-  { h.name for h in own.histories where runs(h.outcomes) and not isPrecaution(h.outcomes) and isSingle(h.name, cib) }
+  { h.name for h in own.histories where runs(h.entries) and not isPrecaution(h.entries) and isSingle(h.name, cib) }
     - migratable(cib)
 /// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
-fn isPrecaution(outcomes: list<Outcome>): bool =
-  (exists o in outcomes: o.latest and o.task == "monitor" and o.interval == 0)
+fn isPrecaution(outcomes: list<OpHistoryEntry>): bool =
+  (exists o in outcomes: o.isLastFailure and o.task == "monitor" and o.interval == 0)
     and exists o in outcomes: o.task == "stop" and o.status == -1
 fn isSingle(name: text, cib: Cib): bool =
   exists r in cib.resources:
@@ -28,13 +28,13 @@ fn isSingle(name: text, cib: Cib): bool =
       and r.class != "stonith"
       and match r.parent {
         None => true
-        Some(p) => cib.resources[p].sort == Group and cib.resources[p].parent == None
+        Some(p) => cib.resources[p].variant == Group and cib.resources[p].parent == None
       }
 
 /// Whether a member regards this node as cleanly down: it was fenced, or has shut down.
 fn isGone(cluster: Cluster, node: Node): bool = match get(cluster.hosts, node) {
   None => false
-  Some(h) => match cluster.cib.nodes[h].peer {
+  Some(h) => match cluster.cib.nodes[h].nodeState {
     None => false
     Some(p) => p.online <= 0 and p.expected == Some("down")
   }

@@ -69,7 +69,7 @@ mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
 
 /// The target of a partial migration is probed again like any other node.
 mutant ProbesMigrationTarget of Controller on MigrationOfClone {
-  change `work, doubted)` to `work with { resources: [r with { place: None }
+  change `work, doubted)` to `work with { resources: [r with { assignedNode: None }
     for r in transition.work.resources] }, doubted)`
   caught by undisturbed
 }

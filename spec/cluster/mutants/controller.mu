@@ -80,7 +80,7 @@ mutant TakesSilenceForDeath of Controller on ClusterPart {
 /// A starting cluster assumes that absent nodes have shut down cleanly.
 mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
   change `asOf := seen` to `asOf := seen
-    cib.nodes := [if node.peer == None then asFenced(node) else node for node in cib.nodes]`
+    cib.nodes := [if node.nodeState == None then asFenced(node) else node for node in cib.nodes]`
   caught by once
 }
 

@@ -9,7 +9,7 @@ type Cause =
   | ByColocation(resource: int)
   | NoQuorum
   | QuorumFrozen
-  | Redefined
+  | DefinitionChanged as "Redefined"
   | NoNode
   | MultiplyActive
   // reasons for fencing
@@ -30,9 +30,9 @@ type Cause =
   | ActiveThere(resource: int, revocable: bool)
   | ConnectionFailed
   // the connection to a remote node is unrecoverable; the next two add that resources there are active, or in an unknown state
-  | CutOff
-  | CutOffActive
-  | CutOffUnprobed
+  | ConnectionUnrecoverable as "CutOff"
+  | UnrecoverableWhileActive as "CutOffActive"
+  | UnrecoverableWhileUnprobed as "CutOffUnprobed"
   // reasons for unfencing
   | NeededFor(action: int)
   | DeviceChanged(reload: bool)

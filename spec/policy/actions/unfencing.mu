@@ -1,69 +1,76 @@
 /// Unfencing: with fabric fencing, a node's access to storage or the network must be restored before resources are probed or
 /// started there. This implements provides=unfencing and requires=unfencing ("Unfencing" in Pacemaker Explained).
 
-use policy/actions/actions: Made, because, eventOn, order, plain, tie, withAction
+use policy/actions/actions: ActionResult, setReason, findNodeAction, addOrdering, taskKey, relate, appendAction
 use policy/actions/causes: Cause
 use policy/unpack/remotes: mayFence
-use policy/state: Bond, Key, Work
-use policy/values: truth, word
+use policy/state: OrderingFlag, ActionKey, SchedulerState
+use policy/values: boolValue, textValue
 
 /// The key of an unfencing action: fencing with the action `on`.
-const letIn: Key = Key(task: Fence, interval: 0, about: None, moment: "on")
+const unfencingKey: ActionKey = ActionKey(task: Fence, interval: 0, notifiedTask: None, qualifier: "on")
 
 /// Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
-fn unfence(work: Work, h: int): Made = match eventOn(work, letIn, Some(h)) {
-  Some(a) => Made(work: work, action: a)
+fn ensureUnfencing(work: SchedulerState, h: int): ActionResult = match findNodeAction(work, unfencingKey, Some(h)) {
+  Some(a) => ActionResult(work: work, action: a)
   None =>
-    Made(
-      work: withAction(
+    ActionResult(
+      work: appendAction(
         work,
         None,
-        letIn,
+        unfencingKey,
         Some(h),
-        not (truth(work.hosts[h].attributes, "#device-changed", false) and mayFence(work, h))
+        not (boolValue(work.nodes[h].attributes, "#device-changed", false) and mayFence(work, h))
       ),
       action: size(work.actions)
     )
 }
 
 /// Requires the unfencing of a node, if it is online, clean and not shutting down.
-fn unfenced(given: Work, h: int, cause: Cause): Work {
-  let node = given.hosts[h]
+fn requireUnfencing(given: SchedulerState, h: int, cause: Cause): SchedulerState {
+  let node = given.nodes[h]
   if not given.options.unfencing or not node.online or node.unclean or node.shutdown {
     return given
   }
-  let made = unfence(given, h)
-  var work = because(made, made.work.actions[made.action].reason ?? cause)
+  let made = ensureUnfencing(given, h)
+  var work = setReason(made, made.work.actions[made.action].reason ?? cause)
   if mayFence(work, h) { work.actions[made.action].optional := false }
   return work
 }
 
 /// Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
-fn afterUnfencing(given: Work, r: int, a: int, orderFlag: Bond): Work {
-  if not given.options.unfencing or given.actions[a].host == None { return given }
-  if not given.resources[r].device and not given.resources[r].needsUnfencing { return given }
-  let h = given.actions[a].host ?? 0
-  let made = unfence(given, h)
-  let work = tie(made.work, made.action, a, { orderFlag })
-  return if word(work.hosts[h].attributes, "#node-unfenced", "0") == "0" then unfenced(work, h, NeededFor(a)) else work
+fn orderAfterUnfencing(given: SchedulerState, r: int, a: int, orderFlag: OrderingFlag): SchedulerState {
+  if not given.options.unfencing or given.actions[a].node == None { return given }
+  if not given.resources[r].isFenceDevice and not given.resources[r].needsUnfencing { return given }
+  let h = given.actions[a].node ?? 0
+  let made = ensureUnfencing(given, h)
+  let work = relate(made.work, made.action, a, { orderFlag })
+  return
+    if textValue(work.nodes[h].attributes, "#node-unfenced", "0") == "0" then requireUnfencing(work, h, NeededFor(a))
+    else work
 }
 
 /// Orders a stop before the unfencing of its node, with the flag `ThenImpliesFirst`.
-fn beforeUnfencing(work: Work, r: int, stop: int, h: int): Work {
+fn orderBeforeUnfencing(work: SchedulerState, r: int, stop: int, h: int): SchedulerState {
   if not work.resources[r].needsUnfencing { return work }
-  let made = unfence(work, h)
-  return tie(made.work, stop, made.action, { Implied })
+  let made = ensureUnfencing(work, h)
+  return relate(made.work, stop, made.action, { ThenImpliesFirst })
 }
 
 /// Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
 /// the resource there.
-fn aroundUnfencing(given: Work, r: int): Work {
+fn orderAroundUnfencing(given: SchedulerState, r: int): SchedulerState {
   if not given.resources[r].needsUnfencing { return given }
   var work = given
-  for h in [h for h in indices(given.hosts) where given.resources[r].scores[h] != None] {
-    let made = unfence(work, h)
-    work := order(made.work, Any(r, plain(Stop)), Done(made.action), { After, SameNode })
-    work := order(work, Done(made.action), Any(r, plain(Start)), { ImpliesThere, SameNode })
+  for h in [h for h in indices(given.nodes) where given.resources[r].scores[h] != None] {
+    let made = ensureUnfencing(work, h)
+    work := addOrdering(made.work, ByKey(r, taskKey(Stop)), OneAction(made.action), { After, IfOnSameNode })
+    work := addOrdering(
+      work,
+      OneAction(made.action),
+      ByKey(r, taskKey(Start)),
+      { FirstImpliesSameNodeThen, IfOnSameNode }
+    )
   }
   return work
 }

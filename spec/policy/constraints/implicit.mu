@@ -2,74 +2,78 @@
 /// members, and the pseudo-actions around clone instances and bundle replicas. This implements "Collective Resources" in
 /// Pacemaker Explained, including the `ordered` option.
 
-use policy/actions/actions: order, orderTasks, plain, unloaded
-use policy/constraints/colocations: pulled, together
-use policy/constraints/containers: insideOf
-use policy/unpack/remotes: onRing
+use policy/actions/actions: addOrdering, orderTasks, taskKey, ensureLoadStopped
+use policy/constraints/colocations: addColocation, mandatoryColocation
+use policy/constraints/containers: addContainerConstraints
+use policy/unpack/remotes: banFromRemoteNodes
 use policy/unpack/replicas: cloneIn
 use policy/unpack/resources: colocated, ordered
-use policy/state: Bond, Pull, Replica, Work, topOf, unpromoted
-use policy/actions/unfencing: aroundUnfencing
+use policy/state: OrderingFlag, ResolvedColocation, Replica, SchedulerState, topOf, unpromoted
+use policy/actions/unfencing: orderAroundUnfencing
 
-fn withInner(inout work: Work) {
-  for r in work.top { work := within(work, r) }
+fn addImplicitConstraints(inout work: SchedulerState) {
+  for r in work.top { work := constrainResource(work, r) }
 }
 
 /// Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
-fn within(work: Work, r: int): Work = match work.resources[r].sort {
-  Primitive => if work.resources[r].managed then ofPrimitive(work, r) else work
-  Group => ofGroup(work, r)
-  Clone => ofClone(work, r)
-  Bundle => ofBundle(work, r)
+fn constrainResource(work: SchedulerState, r: int): SchedulerState = match work.resources[r].variant {
+  Primitive => if work.resources[r].managed then constrainPrimitive(work, r) else work
+  Group => constrainGroup(work, r)
+  Clone => constrainClone(work, r)
+  Bundle => constrainBundle(work, r)
 }
 
 /// Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
-fn ofPrimitive(inout work: Work, r: int) {
-  work := orderTasks(work, r, Stop, r, Start, { After, Implies, Restarts })
+fn constrainPrimitive(inout work: SchedulerState, r: int) {
+  work := orderTasks(work, r, Stop, r, Start, { After, FirstImpliesThen, IntermediateStop })
   if work.resources[topOf(work, r)].promotable or work.resources[r].role > unpromoted {
-    work := orderTasks(work, r, Demote, r, Stop, { ImpliedPromoted })
-    work := orderTasks(work, r, Start, r, Promote, { Blocks })
+    work := orderTasks(work, r, Demote, r, Stop, { PromotedThenImpliesFirst })
+    work := orderTasks(work, r, Start, r, Promote, { UnrunnableFirstBlocks })
   }
   if work.options.shutdownLock != None {
-    work := orderTasks(work, r, ClearHistory, r, Monitor, { SameNode, Cancels })
+    work := orderTasks(work, r, ClearHistory, r, Monitor, { IfOnSameNode, ThenCancelsFirst })
   }
-  work := aroundUnfencing(work, r)
-  if work.resources[r].connects != None or work.resources[r].device { work := onRing(work, r) }
-  if work.resources[r].container is Some(c) { work := insideOf(work, r, c) }
-  work := if work.options.placement == ByScore or work.resources[r].uses == {} then work else makingRoom(work, r)
+  work := orderAroundUnfencing(work, r)
+  if work.resources[r].remoteNode != None or work.resources[r].isFenceDevice {
+    work := banFromRemoteNodes(work, r)
+  }
+  if work.resources[r].container is Some(c) { work := addContainerConstraints(work, r, c) }
+  work :=
+    if work.options.placement == ByScore or work.resources[r].utilization == {} then work
+    else orderForUtilization(work, r)
 }
 
 /// For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
-fn makingRoom(given: Work, r: int): Work {
+fn orderForUtilization(given: SchedulerState, r: int): SchedulerState {
   var work = given
   for h in given.resources[r].active {
-    let made = unloaded(work, h)
-    work := order(made.work, Any(r, plain(Stop)), Done(made.action), { Room })
+    let made = ensureLoadStopped(work, h)
+    work := addOrdering(made.work, ByKey(r, taskKey(Stop)), OneAction(made.action), { IfOnSameNodeOrTarget })
   }
-  for h in indices(given.hosts) {
+  for h in indices(given.nodes) {
     if given.resources[r].scores[h] != None {
-      let made = unloaded(work, h)
-      work := order(made.work, Done(made.action), Any(r, plain(Start)), { Room })
-      work := order(work, Done(made.action), Any(r, plain(MigrateTo)), { Room })
+      let made = ensureLoadStopped(work, h)
+      work := addOrdering(made.work, OneAction(made.action), ByKey(r, taskKey(Start)), { IfOnSameNodeOrTarget })
+      work := addOrdering(work, OneAction(made.action), ByKey(r, taskKey(MigrateTo)), { IfOnSameNodeOrTarget })
     }
   }
   return work
 }
 
 /// Orders a group's pseudo-actions: stop, stopped, start, running.
-fn ends(inout work: Work, r: int) {
-  work := orderTasks(work, r, Stop, r, Stopped, { Blocks })
+fn orderGroupActions(inout work: SchedulerState, r: int) {
+  work := orderTasks(work, r, Stop, r, Stopped, { UnrunnableFirstBlocks })
   work := orderTasks(work, r, Stopped, r, Start, { After })
-  work := orderTasks(work, r, Start, r, Running, { Blocks })
+  work := orderTasks(work, r, Start, r, Running, { UnrunnableFirstBlocks })
 }
 
-fn ofGroup(inout work: Work, r: int) {
-  ends(work, r)
+fn constrainGroup(inout work: SchedulerState, r: int) {
+  orderGroupActions(work, r)
   let promotable = work.resources[topOf(work, r)].promotable
   var previous: int? = None
   var lastActive: int? = None
   for m in work.resources[r].members {
-    work := withMember(within(work, m), r, m, previous, promotable)
+    work := constrainMember(constrainResource(work, m), r, m, previous, promotable)
     if work.resources[m].active != [] {
       if previous is Some(b) and ordered(work, r) and work.resources[b].active == [] and lastActive != None {
         work := orderTasks(work, m, Stop, lastActive ?? b, Stop, { After })
@@ -81,23 +85,25 @@ fn ofGroup(inout work: Work, r: int) {
 }
 
 /// Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
-fn withMember(inout work: Work, r: int, m: int, previous: int?, promotable: bool) {
+fn constrainMember(inout work: SchedulerState, r: int, m: int, previous: int?, promotable: bool) {
   let isOrdered = ordered(work, r)
   let leads = isOrdered and previous == None
-  let stopFlags: set<Bond> = if leads then { After, ShowsFirst } else { ShowsFirst }
-  let stoppedFlags: set<Bond> = if leads then { Implies } else { ShowsNext }
-  let startedFlags: set<Bond> = { Blocks, Implies, ShowsNext }
-  let unorderedFlags: set<Bond> = { Implies, Blocks, ShowsFirst }
-  if previous != None and colocated(work, r) { pulled(work, withNext(work, m, previous ?? m)) }
+  let stopFlags: set<OrderingFlag> = if leads then { After, FirstGraphed } else { FirstGraphed }
+  let stoppedFlags: set<OrderingFlag> = if leads then { FirstImpliesThen } else { ThenGraphed }
+  let startedFlags: set<OrderingFlag> = { UnrunnableFirstBlocks, FirstImpliesThen, ThenGraphed }
+  let unorderedFlags: set<OrderingFlag> = { FirstImpliesThen, UnrunnableFirstBlocks, FirstGraphed }
+  if previous != None and colocated(work, r) {
+    addColocation(work, memberColocation(work, m, previous ?? m))
+  }
   if promotable {
     work := orderTasks(work, r, Demote, m, Demote, stopFlags)
     work := orderTasks(work, m, Demote, r, Demoted, stoppedFlags)
     work := orderTasks(work, m, Promote, r, Promoted, startedFlags)
-    work := orderTasks(work, r, Promote, m, Promote, { ShowsFirst })
+    work := orderTasks(work, r, Promote, m, Promote, { FirstGraphed })
   }
   work := orderTasks(work, r, Stop, m, Stop, stopFlags)
   work := orderTasks(work, m, Stop, r, Stopped, stoppedFlags)
-  work := orderTasks(work, r, Start, m, Start, { ShowsFirst })
+  work := orderTasks(work, r, Start, m, Start, { FirstGraphed })
   work := orderTasks(work, m, Start, r, Running, startedFlags)
   if not isOrdered {
     work := orderTasks(work, r, Start, m, Start, unorderedFlags)
@@ -106,44 +112,48 @@ fn withMember(inout work: Work, r: int, m: int, previous: int?, promotable: bool
   }
   work := match previous {
     None => work
-    Some(b) => behind(work, b, m, promotable)
+    Some(b) => orderAfterPrevious(work, b, m, promotable)
   }
 }
 
 /// The implicit colocation of a group member with the previous member.
-fn withNext(work: Work, m: int, before: int): Pull =
-  together("it stays with its group", m, before) with { explicit: false, influence: work.resources[m].critical }
+fn memberColocation(work: SchedulerState, m: int, before: int): ResolvedColocation =
+  mandatoryColocation(
+    "it stays with its group",
+    m,
+    before
+  ) with { explicit: false, influence: work.resources[m].critical }
 
 /// Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
-fn behind(inout work: Work, b: int, m: int, promotable: bool) {
-  work := orderTasks(work, b, Start, m, Start, { Implies, Blocks })
-  work := orderTasks(work, m, Stop, b, Stop, { After, Restarts })
+fn orderAfterPrevious(inout work: SchedulerState, b: int, m: int, promotable: bool) {
+  work := orderTasks(work, b, Start, m, Start, { FirstImpliesThen, UnrunnableFirstBlocks })
+  work := orderTasks(work, m, Stop, b, Stop, { After, IntermediateStop })
   if work.resources[m].active != [] and work.resources[b].active == [] {
-    work := orderTasks(work, m, Stop, b, Start, { Implied, Blocks })
+    work := orderTasks(work, m, Stop, b, Start, { ThenImpliesFirst, UnrunnableFirstBlocks })
   }
   if not promotable { return }
-  work := orderTasks(work, b, Promote, m, Promote, { Implies, Blocks })
+  work := orderTasks(work, b, Promote, m, Promote, { FirstImpliesThen, UnrunnableFirstBlocks })
   work := orderTasks(work, m, Demote, b, Demote, { After })
 }
 
 /// Orders a clone's pseudo-actions, and the actions of its instances between them.
-fn ofClone(inout work: Work, r: int) {
+fn constrainClone(inout work: SchedulerState, r: int) {
   work := orderTasks(work, r, Stopped, r, Start, { After })
-  work := orderTasks(work, r, Start, r, Running, { Blocks })
-  work := orderTasks(work, r, Stop, r, Stopped, { Blocks })
+  work := orderTasks(work, r, Start, r, Running, { UnrunnableFirstBlocks })
+  work := orderTasks(work, r, Stop, r, Stopped, { UnrunnableFirstBlocks })
   let promotable = work.resources[r].promotable
   if promotable {
     work := orderTasks(work, r, Demoted, r, Stop, { After })
-    work := orderTasks(work, r, Running, r, Promote, { Blocks })
+    work := orderTasks(work, r, Running, r, Promote, { UnrunnableFirstBlocks })
   }
   let members = work.resources[r].members
   for at in indices(members) {
     let i = members[at]
-    work := within(work, i)
-    work := orderTasks(work, r, Start, i, Start, { Blocks, ShowsFirst })
-    work := orderTasks(work, i, Start, r, Running, { ShowsNext })
-    work := orderTasks(work, r, Stop, i, Stop, { ShowsFirst })
-    work := orderTasks(work, i, Stop, r, Stopped, { ShowsNext })
+    work := constrainResource(work, i)
+    work := orderTasks(work, r, Start, i, Start, { UnrunnableFirstBlocks, FirstGraphed })
+    work := orderTasks(work, i, Start, r, Running, { ThenGraphed })
+    work := orderTasks(work, r, Stop, i, Stop, { FirstGraphed })
+    work := orderTasks(work, i, Stop, r, Stopped, { ThenGraphed })
     if ordered(work, r) {
       for later in drop(members, at + 1) {
         work := orderTasks(work, i, Start, later, Start, { After })
@@ -151,11 +161,11 @@ fn ofClone(inout work: Work, r: int) {
       }
     }
   }
-  work := if promotable then ofPromotable(work, r) else work
+  work := if promotable then constrainPromotable(work, r) else work
 }
 
 /// Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
-fn turned(inout work: Work, r: int) {
+fn orderRoleChanges(inout work: SchedulerState, r: int) {
   work := orderTasks(work, r, Stopped, r, Promote, { After })
   work := orderTasks(work, r, Demoted, r, Start, { After })
   work := orderTasks(work, r, Demoted, r, Promote, { After })
@@ -163,58 +173,72 @@ fn turned(inout work: Work, r: int) {
   work := orderTasks(work, r, Demote, r, Demoted, { After })
 }
 
-fn ofBundle(inout work: Work, r: int) {
-  for p in work.resources[r].replicas { work := ofReplica(work, r, p) }
+fn constrainBundle(inout work: SchedulerState, r: int) {
+  for p in work.resources[r].replicas { work := constrainReplica(work, r, p) }
   work := match cloneIn(work, r) {
-    Some(c) => aroundClone(work, r, c)
+    Some(c) => orderInnerClone(work, r, c)
     None => work
   }
 }
 
 /// Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
-fn ofReplica(given: Work, r: int, p: Replica): Work {
+fn constrainReplica(given: SchedulerState, r: int, p: Replica): SchedulerState {
   let container = p.container
-  var work = orderTasks(within(given, container), r, Start, container, Start, { Blocks, ShowsFirst })
-  if p.instance is Some(i) { work := orderTasks(work, r, Stop, i, Stop, { ShowsFirst }) }
-  work := orderTasks(work, r, Stop, container, Stop, { ShowsFirst })
-  work := orderTasks(work, container, Start, r, Running, { ShowsNext })
-  work := orderTasks(work, container, Stop, r, Stopped, { ShowsNext })
+  var work = orderTasks(
+    constrainResource(given, container),
+    r,
+    Start,
+    container,
+    Start,
+    { UnrunnableFirstBlocks, FirstGraphed }
+  )
+  if p.instance is Some(i) { work := orderTasks(work, r, Stop, i, Stop, { FirstGraphed }) }
+  work := orderTasks(work, r, Stop, container, Stop, { FirstGraphed })
+  work := orderTasks(work, container, Start, r, Running, { ThenGraphed })
+  work := orderTasks(work, container, Stop, r, Stopped, { ThenGraphed })
   if p.address is Some(a) {
-    work := orderTasks(within(work, a), a, Start, container, Start, { Blocks })
-    work := orderTasks(work, container, Stop, a, Stop, { Implied })
-    pulled(work, withNext(work, a, container) with { influence: true, explicit: true })
+    work := orderTasks(constrainResource(work, a), a, Start, container, Start, { UnrunnableFirstBlocks })
+    work := orderTasks(work, container, Stop, a, Stop, { ThenImpliesFirst })
+    addColocation(work, memberColocation(work, a, container) with { influence: true, explicit: true })
   }
   return match p.connection {
-    Some(c) => within(work, c)
+    Some(c) => constrainResource(work, c)
     None => work
   }
 }
 
 /// Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
-fn aroundClone(inout work: Work, r: int, clone: int) {
-  work := orderTasks(work, r, Start, clone, Start, { ShowsFirst })
-  work := orderTasks(work, clone, Running, r, Running, { ShowsNext })
-  work := orderTasks(work, r, Stop, clone, Stop, { ShowsFirst })
-  work := within(orderTasks(work, clone, Stopped, r, Stopped, { ShowsNext }), clone)
+fn orderInnerClone(inout work: SchedulerState, r: int, clone: int) {
+  work := orderTasks(work, r, Start, clone, Start, { FirstGraphed })
+  work := orderTasks(work, clone, Running, r, Running, { ThenGraphed })
+  work := orderTasks(work, r, Stop, clone, Stop, { FirstGraphed })
+  work := constrainResource(orderTasks(work, clone, Stopped, r, Stopped, { ThenGraphed }), clone)
   if not work.resources[clone].promotable { return }
-  work := orderTasks(orderTasks(turned(work, r), r, Stopped, r, Start, { After }), r, Demoted, r, Stop, { After })
-  work := orderTasks(work, r, Demote, clone, Demote, { ShowsFirst })
-  work := orderTasks(work, clone, Demoted, r, Demoted, { ShowsNext })
-  work := orderTasks(work, r, Promote, clone, Promote, { ShowsFirst })
-  work := orderTasks(work, clone, Promoted, r, Promoted, { ShowsNext })
+  work := orderTasks(
+    orderTasks(orderRoleChanges(work, r), r, Stopped, r, Start, { After }),
+    r,
+    Demoted,
+    r,
+    Stop,
+    { After }
+  )
+  work := orderTasks(work, r, Demote, clone, Demote, { FirstGraphed })
+  work := orderTasks(work, clone, Demoted, r, Demoted, { ThenGraphed })
+  work := orderTasks(work, r, Promote, clone, Promote, { FirstGraphed })
+  work := orderTasks(work, clone, Promoted, r, Promoted, { ThenGraphed })
 }
 
 /// Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
 /// `ordered`.
-fn ofPromotable(inout work: Work, r: int) {
-  turned(work, r)
+fn constrainPromotable(inout work: SchedulerState, r: int) {
+  orderRoleChanges(work, r)
   var previous: int? = None
   for i in work.resources[r].members {
     work := orderTasks(work, i, Demote, i, Promote, { After })
     work := orderTasks(work, r, Promote, i, Promote, { After })
     work := orderTasks(work, i, Promote, r, Promoted, { After })
-    work := orderTasks(work, r, Demote, i, Demote, { ShowsFirst })
-    work := orderTasks(work, i, Demote, r, Demoted, { ShowsNext })
+    work := orderTasks(work, r, Demote, i, Demote, { FirstGraphed })
+    work := orderTasks(work, i, Demote, r, Demoted, { ThenGraphed })
     if previous is Some(b) and ordered(work, r) {
       work := orderTasks(work, b, Promote, i, Promote, { After })
       work := orderTasks(work, i, Demote, b, Demote, { After })

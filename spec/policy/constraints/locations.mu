@@ -2,14 +2,14 @@
 /// Pacemaker Explained, with location rules, resource-discovery and resource-stickiness.
 
 use policy/cib: Location
-use policy/assign/node-scores: preferOne
+use policy/assign/node-scores: addNodeScore
 use policy/unpack/replicas: cloneIn
 use policy/unpack/resources: colocated
-use policy/state: Discovery, Resource, Spot, Work, promoted, stopped, unknown
+use policy/state: Discovery, Resource, LocationScores, SchedulerState, promoted, stopped, unknown
 use policy/values: holdsOn
 
 /// Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
-fn withLocation(inout work: Work, l: Location) {
+fn unpackLocation(inout work: SchedulerState, l: Location) {
   let scores: list<int?> = [
     if holdsOn(l.rule, h.attributes)
       then match l.attribute {
@@ -20,9 +20,9 @@ fn withLocation(inout work: Work, l: Location) {
         }
       }
     else None
-    for h in work.hosts
+    for h in work.nodes
   ]
-  let location = Spot(
+  let location = LocationScores(
     name: l.name,
     resource: l.resource,
     // A constraint for the Started or Unpromoted role applies to every role.
@@ -36,32 +36,32 @@ fn withLocation(inout work: Work, l: Location) {
 }
 
 /// Applies all location constraints, in reverse order of creation.
-fn withLocations(inout work: Work) {
-  for l in reverse(work.locations) { applied(work, l.resource, l, true) }
+fn applyLocations(inout work: SchedulerState) {
+  for l in reverse(work.locations) { applyLocation(work, l.resource, l, true) }
 }
 
 /// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
 /// members of a colocated group, which follow the first.
-fn applied(inout work: Work, r: int, l: Spot, addScores: bool) {
-  work := speaks(work, r, l, addScores)
+fn applyLocation(inout work: SchedulerState, r: int, l: LocationScores, addScores: bool) {
+  work := applyToResource(work, r, l, addScores)
   let resource = work.resources[r]
-  if resource.sort == Bundle {
-    onBundle(work, r, l)
+  if resource.variant == Bundle {
+    applyToBundle(work, r, l)
     return
   }
-  if resource.sort == Clone {
-    work := onInstances(work, resource.members, l, addScores)
+  if resource.variant == Clone {
+    work := applyToInstances(work, resource.members, l, addScores)
     return
   }
-  let chained = resource.sort == Group and colocated(work, r)
-  for i in indices(resource.members) {
-    applied(work, resource.members[i], l, addScores and (i == 0 or not chained))
-  }
+  let chained = resource.variant == Group and colocated(work, r)
+  for i in indices(
+    resource.members
+  ) { applyLocation(work, resource.members[i], l, addScores and (i == 0 or not chained)) }
 }
 
 /// Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
 /// earlier one copies its result, unless that involved a logged score change.
-fn onInstances(given: Work, members: list<int>, l: Spot, addScores: bool): Work {
+fn applyToInstances(given: SchedulerState, members: list<int>, l: LocationScores, addScores: bool): SchedulerState {
   var work = given
   var template: int? = None
   for i in members {
@@ -75,9 +75,10 @@ fn onInstances(given: Work, members: list<int>, l: Spot, addScores: bool): Work 
         }
       }
       _ => {
-        let logged = size(work.shifts)
-        applied(work, i, l, addScores)
-        template := if work.resources[i].sort == Primitive and size(work.shifts) == logged then Some(i) else None
+        let logged = size(work.scoreChanges)
+        applyLocation(work, i, l, addScores)
+        template :=
+          if work.resources[i].variant == Primitive and size(work.scoreChanges) == logged then Some(i) else None
       }
     }
   }
@@ -86,26 +87,26 @@ fn onInstances(given: Work, members: list<int>, l: Spot, addScores: bool): Work 
 
 /// Whether a location would have the same effect on two resources.
 fn isAlike(one: Resource, other: Resource): bool =
-  one.next == other.next
+  one.nextRole == other.nextRole
     and one.exclusive == other.exclusive
     and one.discovery == other.discovery
     and one.scores == other.scores
 
 /// Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
-fn onBundle(inout work: Work, bundle: int, l: Spot) {
+fn applyToBundle(inout work: SchedulerState, bundle: int, l: LocationScores) {
   for p in work.resources[bundle].replicas {
-    work := speaks(work, p.container, l, true)
-    if p.address is Some(a) { work := speaks(work, a, l, true) }
+    work := applyToResource(work, p.container, l, true)
+    if p.address is Some(a) { work := applyToResource(work, a, l, true) }
   }
   work := match cloneIn(work, bundle) {
-    Some(c) where l.role == promoted => applied(work, c, l, true)
+    Some(c) where l.role == promoted => applyLocation(work, c, l, true)
     _ => work
   }
 }
 
 /// Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
-fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
-  if l.role != unknown and l.role != given.resources[r].next { return given }
+fn applyToResource(given: SchedulerState, r: int, l: LocationScores, addScores: bool): SchedulerState {
+  if l.role != unknown and l.role != given.resources[r].nextRole { return given }
   var work = given
   let resource = given.resources[r]
   let nodes = [h for h in indices(l.scores) where l.scores[h] != None]
@@ -117,10 +118,14 @@ fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
     ]
   }
   for h in nodes {
-    if addScores and l.scores[h] != Some(0) { preferOne(work, r, h, l.scores[h] ?? 0, l.name) }
+    if addScores and l.scores[h] != Some(0) { addNodeScore(work, r, h, l.scores[h] ?? 0, l.name) }
   }
   if l.discovery == Always { return work }
-  let raised = { h: l.discovery for h in nodes where rank(l.discovery) > rank(get(resource.discovery, h) ?? Always) }
+  let raised = {
+    h: l.discovery
+    for h in nodes
+    where discoveryRank(l.discovery) > discoveryRank(get(resource.discovery, h) ?? Always)
+  }
   if raised == {} { return work }
   if l.discovery == Exclusive { work.resources[r].exclusive := true }
   work.resources[r].discovery := resource.discovery + raised
@@ -128,20 +133,20 @@ fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
 }
 
 /// The precedence of discovery modes: the highest wins.
-fn rank(d: Discovery): int = match d {
+fn discoveryRank(d: Discovery): int = match d {
   Always => 0
   Never => 1
   Exclusive => 2
 }
 
 /// Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
-fn withStickiness(inout work: Work) {
+fn applyStickiness(inout work: SchedulerState) {
   for r in indices(work.resources) {
     let resource = work.resources[r]
     if resource.members == [] and resource.managed and resource.stickiness > 0 and size(resource.active) == 1 {
       let h = resource.active[0]
       if work.options.symmetric or resource.scores[h] != None {
-        preferOne(work, r, h, resource.stickiness, "stickiness")
+        addNodeScore(work, r, h, resource.stickiness, "stickiness")
       }
     }
   }

@@ -9,7 +9,7 @@ type Members = { names: list<text>, sequential: bool, apart: bool }
 type Pair = { one: text, oneSet: int, other: text, otherSet: int }
 
 /// The pairs of a colocation: each member of a sequential set depends on the previous member, and each set on the next set.
-fn together(sets: list<Members>): list<Pair> {
+fn colocatedPairs(sets: list<Members>): list<Pair> {
   var all: list<Pair> = []
   for s in indices(sets) {
     let names = sets[s].names

@@ -2,52 +2,52 @@
 /// `rsc_ticket` and its loss-policy ("Multi-Site Clusters and Tickets" in Pacemaker Explained).
 
 use policy/cib: Ticket
-use policy/assign/node-scores: prefer
-use policy/unpack/remotes: lost
+use policy/assign/node-scores: addScore
+use policy/unpack/remotes: markUnclean
 use policy/scores: infinity
-use policy/state: Work, promoted, unknown
-use policy/constraints/unowned: promotionHeld
+use policy/state: SchedulerState, promoted, unknown
+use policy/constraints/unowned: unownedForbidsPromotion
 
 /// The effective loss-policy. The default is demote for the promoted role, and otherwise stop. Without fencing, fence becomes
 /// stop.
-fn lossOf(work: Work, t: Ticket): text {
+fn lossPolicyOf(work: SchedulerState, t: Ticket): text {
   if t.loss == "fence" { return if work.options.fencing then "fence" else "stop" }
   if t.loss == "freeze" or t.loss == "demote" or t.loss == "stop" { return t.loss }
   return if t.role == promoted then "demote" else "stop"
 }
 
-fn granted(work: Work, t: Ticket): bool = get(work.cib.tickets, t.ticket) != None
+fn granted(work: SchedulerState, t: Ticket): bool = get(work.cib.tickets, t.ticket) != None
 /// Whether a ticket is granted and not in standby.
-fn usable(work: Work, t: Ticket): bool = get(work.cib.tickets, t.ticket) == Some(false)
+fn usable(work: SchedulerState, t: Ticket): bool = get(work.cib.tickets, t.ticket) == Some(false)
 
-fn withTicket(given: Work, t: Ticket): Work {
+fn applyTicket(given: SchedulerState, t: Ticket): SchedulerState {
   let work = given with { tickets: append(given.tickets, t) }
-  return if usable(work, t) then work else without(work, t.resource, t)
+  return if usable(work, t) then work else applyTicketLoss(work, t.resource, t)
 }
 
 /// Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
 /// Otherwise the resource is banned, unless only its promotion depends on the ticket.
-fn without(inout work: Work, r: int, t: Ticket) {
+fn applyTicketLoss(inout work: SchedulerState, r: int, t: Ticket) {
   let resource = work.resources[r]
   if resource.members != [] {
-    for m in resource.members { without(work, m, t) }
+    for m in resource.members { applyTicketLoss(work, m, t) }
     return
   }
-  let loss = lossOf(work, t)
+  let loss = lossPolicyOf(work, t)
   if granted(work, t) or resource.active == [] {
-    work := if t.role != promoted or loss == "stop" then prefer(work, r, None, -infinity, t.ticket) else work
+    work := if t.role != promoted or loss == "stop" then addScore(work, r, None, -infinity, t.ticket) else work
     return
   }
   let concerned = t.role == unknown or t.role == resource.role
   match loss {
-    "stop" => prefer(work, r, None, -infinity, t.ticket)
+    "stop" => addScore(work, r, None, -infinity, t.ticket)
     "demote" => {
-      if t.role != promoted { prefer(work, r, None, -infinity, t.ticket) }
+      if t.role != promoted { addScore(work, r, None, -infinity, t.ticket) }
     }
     "fence" => {
       if concerned {
-        prefer(work, r, None, -infinity, t.ticket)
-        for h in resource.active { work := lost(work, h, TicketLost) }
+        addScore(work, r, None, -infinity, t.ticket)
+        for h in resource.active { work := markUnclean(work, h, TicketLost) }
       }
     }
     _ => {
@@ -60,6 +60,6 @@ fn without(inout work: Work, r: int, t: Ticket) {
 }
 
 /// Whether a ticket forbids the promotion of all instances of a clone.
-fn withoutPromotion(work: Work, clone: int): bool =
-  promotionHeld(work, clone)
+fn ticketForbidsPromotion(work: SchedulerState, clone: int): bool =
+  unownedForbidsPromotion(work, clone)
     or exists t in work.tickets: t.resource == clone and t.role == promoted and not usable(work, t)

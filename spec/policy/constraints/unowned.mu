@@ -3,9 +3,9 @@
 /// counts as not owning the ticket only after the confirmed stop.
 
 use policy/cib: Cib, Ticket
-use policy/assign/node-scores: prefer
+use policy/assign/node-scores: addScore
 use policy/scores: infinity
-use policy/state: Work, promoted, topOf
+use policy/state: SchedulerState, promoted, topOf
 
 /// `waiter` may become active only while `other` is not.
 type Opposites = { waiter: Ticket, other: Ticket }
@@ -22,7 +22,7 @@ fn oppositesIn(cib: Cib): list<Opposites> {
   var all: list<Opposites> = []
   for u in unownedIn(cib) {
     for constraint in cib.constraints {
-      if constraint is Needs(t) and t.ticket == u.ticket {
+      if constraint is RscTicket(t) and t.ticket == u.ticket {
         all := all + [Opposites(waiter: t, other: u), Opposites(waiter: u, other: t)]
       }
     }
@@ -31,10 +31,10 @@ fn oppositesIn(cib: Cib): list<Opposites> {
 }
 
 /// The resources that a ticket constraint names.
-fn subjectsOf(work: Work, t: Ticket): list<int> =
-  [r for r in work.namesakes[t.resource] where work.resources[r].entry == t.resource]
+fn subjectsOf(work: SchedulerState, t: Ticket): list<int> =
+  [r for r in work.resourcesOfEntry[t.resource] where work.resources[r].entry == t.resource]
 
-fn leavesOf(work: Work, resources: list<int>): list<int> {
+fn leavesOf(work: SchedulerState, resources: list<int>): list<int> {
   var all: list<int> = []
   for r in resources {
     all := all + (if work.resources[r].members == [] then [r] else leavesOf(work, work.resources[r].members))
@@ -43,7 +43,7 @@ fn leavesOf(work: Work, resources: list<int>): list<int> {
 }
 
 /// Whether a constrained resource may be active in the constraint's role. A failed resource may have any role.
-fn mayBeActive(work: Work, t: Ticket): bool =
+fn mayBeActive(work: SchedulerState, t: Ticket): bool =
   exists r in [work.resources[i] for i in leavesOf(work, subjectsOf(work, t))]:
     r.active != [] and (t.role != promoted or r.role == promoted or r.failed)
 
@@ -51,16 +51,17 @@ fn mayBeActive(work: Work, t: Ticket): bool =
 fn excludedIn(cib: Cib): list<Ticket> = [t for t in unownedIn(cib) where t.ticket in keys(cib.tickets)]
 
 /// The constraints whose opposite may still be active.
-fn waitingIn(work: Work): list<Ticket> = [o.waiter for o in oppositesIn(work.cib) where mayBeActive(work, o.other)]
+fn waitingIn(work: SchedulerState): list<Ticket> =
+  [o.waiter for o in oppositesIn(work.cib) where mayBeActive(work, o.other)]
 
 /// Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
 /// deadline, so it never causes fencing or a freeze.
-fn withUnowned(inout work: Work) {
+fn applyUnownedTickets(inout work: SchedulerState) {
   for t in [u for u in excludedIn(work.cib) where u.role != promoted or u.loss == "stop"] {
     for r in leavesOf(
       work,
       subjectsOf(work, t)
-    ) { prefer(work, r, None, -infinity, "it depends on not owning a ticket that is granted") }
+    ) { addScore(work, r, None, -infinity, "it depends on not owning a ticket that is granted") }
   }
   for t in [w for w in waitingIn(work) where w.role != promoted] {
     for r in [
@@ -68,13 +69,13 @@ fn withUnowned(inout work: Work) {
       for i in leavesOf(work, subjectsOf(work, t))
       where work.resources[i].active == []
     ] {
-      prefer(work, r, None, -infinity, "a resource with the opposite ticket constraint is active")
+      addScore(work, r, None, -infinity, "a resource with the opposite ticket constraint is active")
     }
   }
 }
 
 /// Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
-fn promotionHeld(work: Work, clone: int): bool {
+fn unownedForbidsPromotion(work: SchedulerState, clone: int): bool {
   let anyPromoted = exists r in leavesOf(work, [clone]): work.resources[r].role == promoted
   return
     exists t in excludedIn(work.cib) + (if anyPromoted then [] else waitingIn(work)):

@@ -1,16 +1,16 @@
 /// Computes the effective flags of a pseudo-action of a group, clone or bundle from the actions of its members. Orderings use
 /// these flags: as in Pacemaker, a group has started only if all its members can start, and a clone if any instance can.
 
-use policy/actions/actions: latest
+use policy/actions/actions: latestAction
 use policy/unpack/replicas: cloneIn, containers
-use policy/state: Task, Work
+use policy/state: Task, SchedulerState
 
-type Flags = { optional: bool, runnable: bool, migratable: bool }
+type ActionFlags as "Flags" = { optional: bool, runnable: bool, migratable: bool }
 /// Effective flags, with the scheduler state, because computing them may update the pseudo-action.
-type Seen = { work: Work, flags: Flags }
+type FlagsResult as "Seen" = { work: SchedulerState, flags: ActionFlags }
 
 /// The task whose completion a pseudo-action marks, such as `Start` for `Running`.
-fn begun(task: Task): Task = match task {
+fn taskCompletedBy(task: Task): Task = match task {
   Running => Start
   Stopped => Stop
   Promoted => Promote
@@ -19,34 +19,35 @@ fn begun(task: Task): Task = match task {
 }
 
 /// The task of member `r` that corresponds to a task of its parent.
-fn ownTask(work: Work, r: int, task: Task): Task = if work.resources[r].members == [] then begun(task) else task
+fn ownTask(work: SchedulerState, r: int, task: Task): Task =
+  if work.resources[r].members == [] then taskCompletedBy(task) else task
 
 /// The flags stored in the action itself.
-fn raw(work: Work, a: int): Flags {
+fn storedFlags(work: SchedulerState, a: int): ActionFlags {
   let action = work.actions[a]
-  return Flags(optional: action.optional, runnable: action.runnable, migratable: action.migratable)
+  return ActionFlags(optional: action.optional, runnable: action.runnable, migratable: action.migratable)
 }
 
 /// The effective flags of an action, on one node or, with None, on any.
-fn flagsOf(work: Work, a: int, node: int?): Seen = match work.actions[a].resource {
-  None => Seen(work: work, flags: raw(work, a))
-  Some(r) => match work.resources[r].sort {
-    Primitive => Seen(work: work, flags: raw(work, a))
-    Group => ofGroup(work, a, r, node)
-    Clone => ofClone(work, a, work.resources[r].members, node)
-    Bundle => ofClone(work, a, doers(work, a, r), node)
+fn effectiveFlags(work: SchedulerState, a: int, node: int?): FlagsResult = match work.actions[a].resource {
+  None => FlagsResult(work: work, flags: storedFlags(work, a))
+  Some(r) => match work.resources[r].variant {
+    Primitive => FlagsResult(work: work, flags: storedFlags(work, a))
+    Group => groupFlags(work, a, r, node)
+    Clone => cloneFlags(work, a, work.resources[r].members, node)
+    Bundle => cloneFlags(work, a, performingInstances(work, a, r), node)
   }
 }
 
 /// A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
 /// if it marks completion and a member's action is unrunnable.
-fn ofGroup(given: Work, a: int, r: int, node: int?): Seen {
+fn groupFlags(given: SchedulerState, a: int, r: int, node: int?): FlagsResult {
   var work = given
   let task = work.actions[a].task
-  var flags = Flags(optional: true, runnable: true, migratable: false)
+  var flags = ActionFlags(optional: true, runnable: true, migratable: false)
   for m in work.resources[r].members {
     let own = ownTask(work, m, task)
-    match latest(work, m, own, node) {
+    match latestAction(work, m, own, node) {
       Some(b) => {
         let action = work.actions[b]
         if not action.optional {
@@ -63,12 +64,12 @@ fn ofGroup(given: Work, a: int, r: int, node: int?): Seen {
       }
     }
   }
-  return Seen(work: work, flags: flags)
+  return FlagsResult(work: work, flags: flags)
 }
 
 /// The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
-fn doers(work: Work, a: int, bundle: int): list<int> {
-  let task = begun(work.actions[a].task)
+fn performingInstances(work: SchedulerState, a: int, bundle: int): list<int> {
+  let task = taskCompletedBy(work.actions[a].task)
   return match cloneIn(work, bundle) {
     Some(clone) where task != Start and task != Stop => work.resources[clone].members
     _ => containers(work, bundle)
@@ -76,16 +77,16 @@ fn doers(work: Work, a: int, bundle: int): list<int> {
 }
 
 /// A clone's action is required if any instance's is, and runnable if any instance's is.
-fn ofClone(given: Work, a: int, members: list<int>, node: int?): Seen {
+fn cloneFlags(given: SchedulerState, a: int, members: list<int>, node: int?): FlagsResult {
   var work = given
   let action = work.actions[a]
-  let task = ownTask(work, members[0], action.key.about ?? action.task)
+  let task = ownTask(work, members[0], action.key.notifiedTask ?? action.task)
   var anyRunnable = false
   var optional = true
   for i in members {
     let at = if work.resources[i].members == [] then node else None
-    if latest(work, i, task, at) is Some(b) {
-      let effective = flagsOf(work, b, node)
+    if latestAction(work, i, task, at) is Some(b) {
+      let effective = effectiveFlags(work, b, node)
       work := effective.work
       if not effective.flags.optional {
         optional := false
@@ -93,25 +94,25 @@ fn ofClone(given: Work, a: int, members: list<int>, node: int?): Seen {
       }
       anyRunnable := anyRunnable or effective.flags.runnable
       // The remaining instances cannot change the result.
-      if anyRunnable and not optional and work.resources[i].sort == Primitive {
-        return Seen(work: work, flags: Flags(optional: false, runnable: true, migratable: false))
+      if anyRunnable and not optional and work.resources[i].variant == Primitive {
+        return FlagsResult(work: work, flags: ActionFlags(optional: false, runnable: true, migratable: false))
       }
     }
   }
   if not anyRunnable and node == None and work.actions[a].runnable {
     work.actions[a].runnable := false
   }
-  return Seen(work: work, flags: Flags(optional: optional, runnable: anyRunnable, migratable: false))
+  return FlagsResult(work: work, flags: ActionFlags(optional: optional, runnable: anyRunnable, migratable: false))
 }
 
 /// The flags of an action as an ordering sees them on `node`. A clone's action is runnable if it is runnable on any node.
-fn flagsFor(work: Work, a: int, node: int?): Seen {
-  let all = flagsOf(work, a, None)
+fn flagsForOrdering(work: SchedulerState, a: int, node: int?): FlagsResult {
+  let all = effectiveFlags(work, a, None)
   let clone = match work.actions[a].resource {
-    Some(r) => work.resources[r].sort == Clone or work.resources[r].sort == Bundle
+    Some(r) => work.resources[r].variant == Clone or work.resources[r].variant == Bundle
     None => false
   }
   if node == None or not clone { return all }
-  let here = flagsOf(all.work, a, node)
-  return Seen(work: here.work, flags: here.flags with { runnable: here.flags.runnable or all.flags.runnable })
+  let here = effectiveFlags(all.work, a, node)
+  return FlagsResult(work: here.work, flags: here.flags with { runnable: here.flags.runnable or all.flags.runnable })
 }

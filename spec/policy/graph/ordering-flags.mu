@@ -1,32 +1,52 @@
 /// Applies the `OrderingFlag`s of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
 /// This gives ordering constraints their effect (`kind` and `symmetrical`), and implements the clone option `interleave`.
 
-use policy/actions/actions: latest, plain, those, tie
-use policy/graph/action-updates: impossible, pin, prevent, require
-use policy/graph/collective-flags: Flags, flagsOf, ownTask
-use policy/assign/assignment: compatible, put
+use policy/actions/actions: latestAction, taskKey, findActions, relate
+use policy/graph/action-updates: makeUnrunnable, makeUnmigratable, blockBy, makeRequired
+use policy/graph/collective-flags: ActionFlags, effectiveFlags, ownTask
+use policy/assign/assignment: compatibleInstance, assignTo
 use policy/unpack/replicas: instancesIn
 use policy/unpack/resources: interleaved
-use policy/state: Bond, Task, Work, promoted, roleOf, started, stopped, unknown
+use policy/state: OrderingFlag, Task, SchedulerState, promoted, roleOf, started, stopped, unknown
 
 /// The flags that can change an action, in the order in which they are applied.
-const binding: list<Bond> = [Implies, Restarts, Implied, ImpliedPromoted, Blocks, Migrates, Else, OneWay]
+const propagatingFlags: list<OrderingFlag> = [
+  FirstImpliesThen,
+  IntermediateStop,
+  ThenImpliesFirst,
+  PromotedThenImpliesFirst,
+  UnrunnableFirstBlocks,
+  UnmigratableThenBlocks,
+  FirstElseThen,
+  AsymmetricOrder
+]
 
 /// Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see
 /// graph/collective-flags.mu).
-fn byBonds(inout work: Work, first: int, next: int, orderFlags: set<Bond>, flags: Flags, nextFlags: Flags) {
-  let node = work.actions[next].host
-  if ImpliesThere in orderFlags {
-    work := through(work, first, next, work.actions[first].host, flags, Implies)
+fn applyOrderingFlags(
+  inout work: SchedulerState,
+  first: int,
+  next: int,
+  orderFlags: set<OrderingFlag>,
+  flags: ActionFlags,
+  nextFlags: ActionFlags
+) {
+  let node = work.actions[next].node
+  if FirstImpliesSameNodeThen in orderFlags {
+    work := propagateFlag(work, first, next, work.actions[first].node, flags, FirstImpliesThen)
   }
-  for orderFlag in binding {
-    if orderFlag in orderFlags { work := through(work, first, next, node, flags, orderFlag) }
+  for orderFlag in propagatingFlags {
+    if orderFlag in orderFlags { work := propagateFlag(work, first, next, node, flags, orderFlag) }
   }
-  if After in orderFlags and interleaves(work, first, next) { pairwise(work, first, next, node, After) }
-  if Unsettled in orderFlags { work := through(work, first, next, node, flags, Blocks) }
+  if After in orderFlags and interleaves(work, first, next) {
+    applyInterleaved(work, first, next, node, After)
+  }
+  if NestedRemoteProbe in orderFlags {
+    work := propagateFlag(work, first, next, node, flags, UnrunnableFirstBlocks)
+  }
   let a = work.actions[first]
-  if ShowsNext in orderFlags and a.runnable and not flags.optional { show(work, next) }
-  if ShowsFirst in orderFlags and not nextFlags.optional { show(work, first) }
+  if ThenGraphed in orderFlags and a.runnable and not flags.optional { keepInGraph(work, next) }
+  if FirstGraphed in orderFlags and not nextFlags.optional { keepInGraph(work, first) }
   let unstoppable =
     a.task == Stop
       and not a.runnable
@@ -35,58 +55,92 @@ fn byBonds(inout work: Work, first: int, next: int, orderFlags: set<Bond>, flags
         None => false
       }
   work :=
-    if unstoppable and orderFlags meets { Implies, Implied, Restarts } then impossible(work, next, work.actions[next].reason)
+    if unstoppable and orderFlags meets { FirstImpliesThen, ThenImpliesFirst, IntermediateStop }
+      then makeUnrunnable(work, next, work.actions[next].reason)
     else work
 }
 
 /// Puts an action in the graph even if it is optional.
-fn show(inout work: Work, a: int) {
-  if work.actions[a].shown { return }
-  work.actions[a].shown := true
+fn keepInGraph(inout work: SchedulerState, a: int) {
+  if work.actions[a].alwaysInGraph { return }
+  work.actions[a].alwaysInGraph := true
 }
 
 /// Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
-fn through(given: Work, first: int, next: int, node: int?, flags: Flags, orderFlag: Bond): Work {
-  let concerned = if orderFlag == Implied then given.actions[first].resource else given.actions[next].resource
+fn propagateFlag(
+  given: SchedulerState,
+  first: int,
+  next: int,
+  node: int?,
+  flags: ActionFlags,
+  orderFlag: OrderingFlag
+): SchedulerState {
+  let concerned = if orderFlag == ThenImpliesFirst then given.actions[first].resource else given.actions[next].resource
   return match concerned {
-    None => plainly(given, first, next, flags, orderFlag)
-    Some(r) => match given.resources[r].sort {
-      Primitive => apply(given, first, next, flags, orderFlag)
-      Group => toMembers(apply(given, first, next, flags, orderFlag), first, next, node, flags, orderFlag)
-      _ => toInstances(given, first, next, node, flags, orderFlag)
+    None => applyToNodeAction(given, first, next, flags, orderFlag)
+    Some(r) => match given.resources[r].variant {
+      Primitive => applyFlag(given, first, next, flags, orderFlag)
+      Group => propagateToMembers(applyFlag(given, first, next, flags, orderFlag), first, next, node, flags, orderFlag)
+      _ => propagateToInstances(given, first, next, node, flags, orderFlag)
     }
   }
 }
 
 /// Applies one flag to an action that belongs to no resource.
-fn plainly(given: Work, first: int, next: int, flags: Flags, orderFlag: Bond): Work {
-  if orderFlag == Implies and not flags.optional { return require(given, next, next) }
-  if orderFlag == Blocks and not flags.runnable { return prevent(given, next, first) }
-  return if orderFlag == Implied and not flags.optional then prevent(given, first, next) else given
+fn applyToNodeAction(
+  given: SchedulerState,
+  first: int,
+  next: int,
+  flags: ActionFlags,
+  orderFlag: OrderingFlag
+): SchedulerState {
+  if orderFlag == FirstImpliesThen and not flags.optional { return makeRequired(given, next, next) }
+  if orderFlag == UnrunnableFirstBlocks and not flags.runnable {
+    return blockBy(given, next, first)
+  }
+  return if orderFlag == ThenImpliesFirst and not flags.optional then blockBy(given, first, next) else given
 }
 
 /// The members or instances of the resource of `next`.
-fn membersAfter(work: Work, next: int): list<int> = match work.actions[next].resource {
+fn membersAfter(work: SchedulerState, next: int): list<int> = match work.actions[next].resource {
   Some(r) => instancesIn(work, r)
   None => []
 }
 
-fn toMembers(inout work: Work, first: int, next: int, node: int?, flags: Flags, orderFlag: Bond) {
+fn propagateToMembers(
+  inout work: SchedulerState,
+  first: int,
+  next: int,
+  node: int?,
+  flags: ActionFlags,
+  orderFlag: OrderingFlag
+) {
   for m in membersAfter(work, next) {
-    if latest(work, m, work.actions[next].task, node) is Some(a) {
-      work := through(work, first, a, node, flags, orderFlag)
+    if latestAction(work, m, work.actions[next].task, node) is Some(a) {
+      work := propagateFlag(work, first, a, node, flags, orderFlag)
     }
   }
 }
 
-fn toInstances(given: Work, first: int, next: int, node: int?, flags: Flags, orderFlag: Bond): Work {
+fn propagateToInstances(
+  given: SchedulerState,
+  first: int,
+  next: int,
+  node: int?,
+  flags: ActionFlags,
+  orderFlag: OrderingFlag
+): SchedulerState {
   if given.actions[next].resource == None { return given }
-  if interleaves(given, first, next) { return pairwise(given, first, next, node, orderFlag) }
-  var work = apply(given, first, next, flags, orderFlag)
+  if interleaves(given, first, next) {
+    return applyInterleaved(given, first, next, node, orderFlag)
+  }
+  var work = applyFlag(given, first, next, flags, orderFlag)
   for i in membersAfter(work, next) {
-    if latest(work, i, work.actions[next].task, node) is Some(a) {
-      let effective = flagsOf(work, a, node)
-      work := if effective.flags.runnable then through(effective.work, first, a, node, flags, orderFlag) else effective.work
+    if latestAction(work, i, work.actions[next].task, node) is Some(a) {
+      let effective = effectiveFlags(work, a, node)
+      work :=
+        if effective.flags.runnable then propagateFlag(effective.work, first, a, node, flags, orderFlag)
+        else effective.work
     }
   }
   return work
@@ -94,35 +148,38 @@ fn toInstances(given: Work, first: int, next: int, node: int?, flags: Flags, ord
 
 /// Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
 /// `first` when stopping or demoting, and that of `next` otherwise.
-fn interleaves(work: Work, first: int, next: int): bool {
+fn interleaves(work: SchedulerState, first: int, next: int): bool {
   let r = work.actions[first].resource ?? -1
   let s = work.actions[next].resource ?? -1
-  if r < 0 or s < 0 or r == s or not several(work, r) or not several(work, s) { return false }
+  if r < 0 or s < 0 or r == s or not hasInstances(work, r) or not hasInstances(work, s) {
+    return false
+  }
   let task = work.actions[next].task
   return interleaved(work, if task == Stop or task == Demote then r else s)
 }
 
 /// Whether a resource has instances.
-fn several(work: Work, r: int): bool = work.resources[r].sort == Clone or work.resources[r].sort == Bundle
+fn hasInstances(work: SchedulerState, r: int): bool =
+  work.resources[r].variant == Clone or work.resources[r].variant == Bundle
 
 /// Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
-fn pairwise(inout work: Work, first: int, next: int, node: int?, orderFlag: Bond) {
+fn applyInterleaved(inout work: SchedulerState, first: int, next: int, node: int?, orderFlag: OrderingFlag) {
   let r = work.actions[first].resource ?? 0
   let action = work.actions[first]
   let useCurrent = action.task == Stopped or action.task == Demoted
-  let task = ownTask(work, work.resources[r].members[0], action.key.about ?? action.task)
+  let task = ownTask(work, work.resources[r].members[0], action.key.notifiedTask ?? action.task)
   for i in membersAfter(work, next) {
-    match compatible(work, i, r, unknown, useCurrent) {
-      Some(other) => work := pair(
+    match compatibleInstance(work, i, r, unknown, useCurrent) {
+      Some(other) => work := orderPairIfPresent(
         work,
-        ownAct(work, other, task, node, task != Stop),
-        ownAct(work, i, work.actions[next].task, node, isOfRole(work.actions[next].task)),
+        instanceAction(work, other, task, node, task != Stop),
+        instanceAction(work, i, work.actions[next].task, node, isRoleTask(work.actions[next].task)),
         node,
         orderFlag
       )
       None => {
-        if not useCurrent and (orderFlag == Blocks or orderFlag == Implies) {
-          work := unplaced(work, i, next)
+        if not useCurrent and (orderFlag == UnrunnableFirstBlocks or orderFlag == FirstImpliesThen) {
+          work := stopUnpairedInstance(work, i, next)
         }
       }
     }
@@ -131,89 +188,106 @@ fn pairwise(inout work: Work, first: int, next: int, node: int?, orderFlag: Bond
 
 /// The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
 /// in it.
-fn ownAct(work: Work, r: int, task: Task, node: int?, inside: bool): int? = match work.resources[r].inside {
-  Some(i) where inside => latest(work, i, task, None)
-  _ => latest(work, r, task, node)
+fn instanceAction(
+  work: SchedulerState,
+  r: int,
+  task: Task,
+  node: int?,
+  inside: bool
+): int? = match work.resources[r].inside {
+  Some(i) where inside => latestAction(work, i, task, None)
+  _ => latestAction(work, r, task, node)
 }
 
-fn isOfRole(task: Task): bool = task == Promote or task == Promoted or task == Demote or task == Demoted
+fn isRoleTask(task: Task): bool = task == Promote or task == Promoted or task == Demote or task == Demoted
 
-fn pair(given: Work, first: int?, next: int?, node: int?, orderFlag: Bond): Work = match first {
+fn orderPairIfPresent(
+  given: SchedulerState,
+  first: int?,
+  next: int?,
+  node: int?,
+  orderFlag: OrderingFlag
+): SchedulerState = match first {
   Some(a) => match next {
-    Some(b) => paired(given, a, b, node, orderFlag)
+    Some(b) => orderPair(given, a, b, node, orderFlag)
     None => given
   }
   None => given
 }
 
 /// Orders the actions of two interleaved instances, and applies the flag to them.
-fn paired(given: Work, a: int, b: int, node: int?, orderFlag: Bond): Work {
-  let count = size(given.ties)
-  var work = tie(given, a, b, { orderFlag })
-  if size(work.ties) > count { work.moved := append(work.moved, b) }
-  let effective = flagsOf(work, a, node)
-  return through(effective.work, a, b, node, effective.flags, orderFlag)
+fn orderPair(given: SchedulerState, a: int, b: int, node: int?, orderFlag: OrderingFlag): SchedulerState {
+  let count = size(given.relations)
+  var work = relate(given, a, b, { orderFlag })
+  if size(work.relations) > count { work.changedActions := append(work.changedActions, b) }
+  let effective = effectiveFlags(work, a, node)
+  return propagateFlag(effective.work, a, b, node, effective.flags, orderFlag)
 }
 
 /// Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
-fn unplaced(given: Work, i: int, next: int): Work {
-  let before = given.resources[i].place
-  var work = put(given, i, None, true, true)
-  if before != None { work.moved := work.moved + those(work, i, plain(Stop), None) + [next] }
+fn stopUnpairedInstance(given: SchedulerState, i: int, next: int): SchedulerState {
+  let before = given.resources[i].assignedNode
+  var work = assignTo(given, i, None, true, true)
+  if before != None {
+    work.changedActions := work.changedActions + findActions(work, i, taskKey(Stop), None) + [next]
+  }
   return work
 }
 
 /// Applies one flag to the two actions themselves, ignoring members.
-fn apply(given: Work, first: int, next: int, flags: Flags, orderFlag: Bond): Work {
+fn applyFlag(given: SchedulerState, first: int, next: int, flags: ActionFlags, orderFlag: OrderingFlag): SchedulerState {
   let a = given.actions[first]
   let b = given.actions[next]
   return match orderFlag {
-    Implies => if b.optional and not flags.optional and not a.migratable then require(given, next, first) else given
-    Restarts => restart(given, first, next)
-    Implied => implied(given, first, next, flags)
-    ImpliedPromoted =>
-      if not b.optional and roleAt(given, next) == promoted then follows(require(given, first, next), first, next)
+    FirstImpliesThen =>
+      if b.optional and not flags.optional and not a.migratable then makeRequired(given, next, first) else given
+    IntermediateStop => applyIntermediateStop(given, first, next)
+    ThenImpliesFirst => applyThenImpliesFirst(given, first, next, flags)
+    PromotedThenImpliesFirst =>
+      if not b.optional and roleAt(given, next) == promoted
+        then propagateUnmigratable(makeRequired(given, first, next), first, next)
       else given
-    Blocks => if b.runnable and not flags.runnable then pin(prevent(given, next, first), next, first) else given
-    Migrates => migrates(given, first, next)
-    Else => if a.runnable then given else real(pin(given, next, first), next)
-    OneWay => oneWay(given, first, next)
+    UnrunnableFirstBlocks =>
+      if b.runnable and not flags.runnable then makeUnmigratable(blockBy(given, next, first), next, first) else given
+    UnmigratableThenBlocks => applyUnmigratableThenBlocks(given, first, next)
+    FirstElseThen => if a.runnable then given else clearPseudo(makeUnmigratable(given, next, first), next)
+    AsymmetricOrder => applyAsymmetric(given, first, next)
     _ => given
   }
 }
 
-fn roleAt(work: Work, a: int): int = match work.actions[a].resource {
+fn roleAt(work: SchedulerState, a: int): int = match work.actions[a].resource {
   Some(r) => work.resources[r].role
   None => unknown
 }
 
 /// Makes `first` unmigratable if `next` is.
-fn follows(work: Work, first: int, next: int): Work =
-  if work.actions[next].migratable then work else pin(work, first, next)
+fn propagateUnmigratable(work: SchedulerState, first: int, next: int): SchedulerState =
+  if work.actions[next].migratable then work else makeUnmigratable(work, first, next)
 
-fn implied(given: Work, first: int, next: int, flags: Flags): Work {
+fn applyThenImpliesFirst(given: SchedulerState, first: int, next: int, flags: ActionFlags): SchedulerState {
   let b = given.actions[next]
   if b.optional { return given }
-  let work = if not flags.optional then require(given, first, next) else given
-  return if flags.migratable then follows(work, first, next) else work
+  let work = if not flags.optional then makeRequired(given, first, next) else given
+  return if flags.migratable then propagateUnmigratable(work, first, next) else work
 }
 
-fn migrates(given: Work, first: int, next: int): Work {
+fn applyUnmigratableThenBlocks(given: SchedulerState, first: int, next: int): SchedulerState {
   let b = given.actions[next]
-  let work = if b.migratable and b.runnable then given else prevent(given, first, next)
-  return if b.optional then work else require(work, first, next)
+  let work = if b.migratable and b.runnable then given else blockBy(given, first, next)
+  return if b.optional then work else makeRequired(work, first, next)
 }
 
 /// Turns a pseudo-action into a real action.
-fn real(inout work: Work, a: int) {
+fn clearPseudo(inout work: SchedulerState, a: int) {
   if not work.actions[a].pseudo { return }
   work.actions[a].pseudo := false
-  work.moved := append(work.moved, a)
+  work.changedActions := append(work.changedActions, a)
 }
 
 /// Applies `IntermediateStop`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the
 /// same managed resource. A required stop that is unrunnable blocks `next`.
-fn restart(inout work: Work, first: int, next: int) {
+fn applyIntermediateStop(inout work: SchedulerState, first: int, next: int) {
   let b = work.actions[next]
   let same = work.actions[first].resource == b.resource
   let managed = match b.resource {
@@ -221,15 +295,15 @@ fn restart(inout work: Work, first: int, next: int) {
     None => false
   }
   if b.optional and (b.runnable or not managed or not same) { return }
-  if work.actions[first].runnable or not b.optional { work := require(work, first, next) }
-  work := follows(work, first, next)
+  if work.actions[first].runnable or not b.optional { work := makeRequired(work, first, next) }
+  work := propagateUnmigratable(work, first, next)
   let a = work.actions[first]
-  work := if not a.optional and not a.runnable then prevent(work, next, first) else work
+  work := if not a.optional and not a.runnable then blockBy(work, next, first) else work
 }
 
 /// Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
 /// stopped, or started on that node, as `next` would leave it.
-fn oneWay(given: Work, first: int, next: int): Work {
+fn applyAsymmetric(given: SchedulerState, first: int, next: int): SchedulerState {
   let b = given.actions[next]
   if given.actions[first].runnable { return given }
   let done =
@@ -238,9 +312,9 @@ fn oneWay(given: Work, first: int, next: int): Work {
         None => true
         Some(r) =>
           b.task == Stop and roleOf(given, r) == stopped
-            or b.task == Start and roleOf(given, r) >= started and Some(given.resources[r].active) == oneOf(b.host)
+            or b.task == Start and roleOf(given, r) >= started and Some(given.resources[r].active) == oneOf(b.node)
       }
-  return if done then given else prevent(require(given, next, first), next, first)
+  return if done then given else blockBy(makeRequired(given, next, first), next, first)
 }
 
 fn oneOf(node: int?): list<int>? = match node {

@@ -1,10 +1,10 @@
 /// Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
 /// and failure-timeout.
 
-use policy/cib: Operation, Outcome
+use policy/cib: Operation, OpHistoryEntry
 use policy/scores: plus
-use policy/state: Work, promoted, started, stopped, unpromoted
-use policy/values: Value, merged, nobody, time, word
+use policy/state: SchedulerState, promoted, started, stopped, unpromoted
+use policy/values: Value, merged, emptyContext, durationValue, textValue
 
 /// Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
 /// reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
@@ -22,10 +22,10 @@ fn severity(onFail: text): int = match onFail {
 }
 
 /// The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
-fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
+fn operationOptions(work: SchedulerState, r: int, task: text, interval: int): map<text, Value> {
   let resource = work.resources[r]
   let entry = work.cib.resources[resource.entry]
-  let context = nobody with {
+  let context = emptyContext with {
     class: entry.class,
     provider: entry.provider,
     type: entry.type,
@@ -40,12 +40,12 @@ fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
 }
 
 /// The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
-fn remedyOf(work: Work, r: int, task: text, interval: int): text {
-  let configured = word(valuesOf(work, r, task, interval), "on-fail", "")
+fn onFailOf(work: SchedulerState, r: int, task: text, interval: int): text {
+  let configured = textValue(operationOptions(work, r, task, interval), "on-fail", "")
   let fencing = work.options.fencing
-  let inherited = if task == "demote" then ofPromoted(work.resources[r].operations) else ""
-  let forced = breaks(work, r, task, interval) and not work.resources[r].managed
-  let fallback = usualRemedy(work, r, task, interval)
+  let inherited = if task == "demote" then promotedMonitorOnFail(work.resources[r].operations) else ""
+  let forced = losesConnection(work, r, task, interval) and not work.resources[r].managed
+  let fallback = defaultOnFail(work, r, task, interval)
   if fallback != "" and (configured == "" and inherited == "" or configured == "restart-container" or forced) {
     return fallback
   }
@@ -76,27 +76,27 @@ fn remedyOf(work: Work, r: int, task: text, interval: int): text {
 }
 
 /// The default on-fail for a resource in a container or a remote connection, or "" for other resources.
-fn usualRemedy(work: Work, r: int, task: text, interval: int): text =
+fn defaultOnFail(work: SchedulerState, r: int, task: text, interval: int): text =
   if work.resources[r].container != None then "container"
-  else if not breaks(work, r, task, interval) then ""
+  else if not losesConnection(work, r, task, interval) then ""
   else if work.resources[r].managed then "reset"
   else "stop"
 
 /// Whether the failure of this operation means that the connection to a remote node is lost.
-fn breaks(work: Work, r: int, task: text, interval: int): bool = match work.resources[r].connects {
-  Some(h) => work.hosts[h].reach == Remote and task != "start" and (task != "monitor" or interval > 0)
+fn losesConnection(work: SchedulerState, r: int, task: text, interval: int): bool = match work.resources[r].remoteNode {
+  Some(h) => work.nodes[h].kind == Remote and task != "start" and (task != "monitor" or interval > 0)
   None => false
 }
 
 /// The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
-fn ofPromoted(operations: list<Operation>): text {
+fn promotedMonitorOnFail(operations: list<Operation>): text {
   let policies = [
-    word(o.values, "on-fail", "")
+    textValue(o.values, "on-fail", "")
     for o in operations
     where o.name == "monitor"
       and o.interval > 0
       and o.role == promoted
-      and word(o.values, "on-fail", "demote") != "demote"
+      and textValue(o.values, "on-fail", "demote") != "demote"
   ]
   return last(policies) ?? ""
 }
@@ -106,10 +106,10 @@ fn roleAfter(task: text, onFail: text): int =
   if onFail == "stop" then stopped else if task == "promote" then unpromoted else started
 
 /// A fail count, and the time of the last failure.
-type Count = { count: int, last: int }
+type FailCountTotal as "Count" = { count: int, last: int }
 
 /// The total fail count of a resource on a node. For an anonymous clone it covers all instances.
-fn failuresOn(work: Work, r: int, h: int): Count {
+fn failCountOn(work: SchedulerState, r: int, h: int): FailCountTotal {
   let resource = work.resources[r]
   let matching = [
     f
@@ -118,49 +118,52 @@ fn failuresOn(work: Work, r: int, h: int): Count {
   ]
   var count = 0
   for f in matching { count := plus(count, f.count) }
-  return Count(count: count, last: max([0] + [f.last ?? 0 for f in matching]))
+  return FailCountTotal(count: count, last: max([0] + [f.last ?? 0 for f in matching]))
 }
 
 /// The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
-fn timeoutOf(work: Work, r: int): int {
+fn failureTimeoutOf(work: SchedulerState, r: int): int {
   let resource = work.resources[r]
-  let ms = if resource.pause > 0 then resource.pause else time(resource.meta, "failure-timeout", 0)
+  let ms =
+    if resource.reconnectInterval > 0 then resource.reconnectInterval
+    else durationValue(resource.meta, "failure-timeout", 0)
   return (ms + 500) div 1_000
 }
 
 /// Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
 /// too.
-fn isTired(work: Work, r: int, h: int): bool {
+fn reachedThreshold(work: SchedulerState, r: int, h: int): bool {
   let resource = work.resources[r]
   if resource.threshold == 0 or resource.ignoresFailures { return false }
   let all = if resource.bundle == None then [r] + resource.contents else [r]
-  let count = sum([unexpired(work, i, h, timeoutOf(work, i)).count for i in all])
+  let count = sum([unexpiredFailCount(work, i, h, failureTimeoutOf(work, i)).count for i in all])
   return count > 0 and count >= resource.threshold
 }
 
 /// The fail count after applying failure-timeout. A failure with on-fail=block never expires.
-fn unexpired(work: Work, r: int, h: int, timeout: int): Count {
-  let all = failuresOn(work, r, h)
-  let expired = timeout > 0 and all.last > 0 and work.cib.now > all.last + timeout and not blocks(work, r, h)
-  return if expired then Count(count: 0, last: 0) else all
+fn unexpiredFailCount(work: SchedulerState, r: int, h: int, timeout: int): FailCountTotal {
+  let all = failCountOn(work, r, h)
+  let expired =
+    timeout > 0 and all.last > 0 and work.cib.now > all.last + timeout and not hasBlockingFailure(work, r, h)
+  return if expired then FailCountTotal(count: 0, last: 0) else all
 }
 
 /// Whether an operation with on-fail=block has failed on the node.
-fn blocks(work: Work, r: int, h: int): bool {
-  let blocking = [o for o in work.resources[r].operations where word(o.values, "on-fail", "") == "block"]
+fn hasBlockingFailure(work: SchedulerState, r: int, h: int): bool {
+  let blocking = [o for o in work.resources[r].operations where textValue(o.values, "on-fail", "") == "block"]
   return
-    exists o in blocking, f in recorded(work, r, h):
-      o.name == f.task and o.interval == f.interval and (f.latest or f.code != f.expected)
+    exists o in blocking, f in historyOn(work, r, h):
+      o.name == f.task and o.interval == f.interval and (f.isLastFailure or f.code != f.expected)
 }
 
 /// The operation history of a resource on a node, oldest first.
-fn recorded(work: Work, r: int, h: int): list<Outcome> {
+fn historyOn(work: SchedulerState, r: int, h: int): list<OpHistoryEntry> {
   let resource = work.resources[r]
-  return match work.cib.nodes[h].peer {
+  return match work.cib.nodes[h].nodeState {
     None => []
     Some(p) => match first(
       [
-        history.outcomes
+        history.entries
         for history in p.histories
         where history.name == resource.name and (not resource.unique or history.number == resource.number)
       ]

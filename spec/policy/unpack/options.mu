@@ -2,42 +2,42 @@
 /// option, the new name takes precedence over the old one.
 
 use policy/cib: Cib
-use policy/state: Options, Placement, Policy
-use policy/values: Block, merged, nobody, time, truth, word
+use policy/state: Options, PlacementStrategy, NoQuorumPolicy
+use policy/values: NameValueSet, merged, emptyContext, durationValue, boolValue, textValue
 
 fn optionsOf(cib: Cib): Options {
-  let given = merged(cib.settings, nobody)
-  let fencing = truth(given, "fencing-enabled", truth(given, "stonith-enabled", true))
+  let given = merged(cib.settings, emptyContext)
+  let fencing = boolValue(given, "fencing-enabled", boolValue(given, "stonith-enabled", true))
   return Options(
     quorate: cib.quorate,
-    policy: policyOf(cib, word(given, "no-quorum-policy", "stop"), fencing),
+    noQuorumPolicy: policyOf(cib, textValue(given, "no-quorum-policy", "stop"), fencing),
     fencing: fencing,
-    devices: truth(given, "have-watchdog", false) or exists r in cib.resources: r.class == "stonith",
-    startupFencing: fencing and truth(given, "startup-fencing", true),
-    unfencing: unfences(cib),
-    priorityDelay: (time(given, "priority-fencing-delay", 0) + 500) div 1_000,
-    shutdownLock: if truth(given, "shutdown-lock", false)
-      then Some((time(given, "shutdown-lock-limit", 0) + 500) div 1_000)
+    hasFenceDevice: boolValue(given, "have-watchdog", false) or exists r in cib.resources: r.class == "stonith",
+    startupFencing: fencing and boolValue(given, "startup-fencing", true),
+    unfencing: usesUnfencing(cib),
+    priorityDelay: (durationValue(given, "priority-fencing-delay", 0) + 500) div 1_000,
+    shutdownLock: if boolValue(given, "shutdown-lock", false)
+      then Some((durationValue(given, "shutdown-lock-limit", 0) + 500) div 1_000)
     else None,
-    fencesRemote: truth(given, "fence-remote-without-quorum", false),
-    concurrentFencing: truth(given, "concurrent-fencing", true),
-    fenceAction: word(given, "fencing-action", word(given, "stonith-action", "reboot")),
-    symmetric: truth(given, "symmetric-cluster", true),
-    probes: truth(given, "enable-startup-probes", true),
-    maintenance: truth(given, "maintenance-mode", false),
-    stopAll: truth(given, "stop-all-resources", false),
-    stopRemoved: truth(given, "stop-removed-resources", truth(given, "stop-orphan-resources", true)),
-    cancelRemoved: truth(given, "cancel-removed-actions", truth(given, "stop-orphan-actions", true)),
-    placement: placementOf(word(given, "placement-strategy", "default")),
-    pending: time(given, "node-pending-timeout", 0) div 1_000
+    fencesRemote: boolValue(given, "fence-remote-without-quorum", false),
+    concurrentFencing: boolValue(given, "concurrent-fencing", true),
+    fenceAction: textValue(given, "fencing-action", textValue(given, "stonith-action", "reboot")),
+    symmetric: boolValue(given, "symmetric-cluster", true),
+    probes: boolValue(given, "enable-startup-probes", true),
+    maintenance: boolValue(given, "maintenance-mode", false),
+    stopAll: boolValue(given, "stop-all-resources", false),
+    stopRemoved: boolValue(given, "stop-removed-resources", boolValue(given, "stop-orphan-resources", true)),
+    cancelRemoved: boolValue(given, "cancel-removed-actions", boolValue(given, "stop-orphan-actions", true)),
+    placement: placementOf(textValue(given, "placement-strategy", "default")),
+    pendingTimeout: durationValue(given, "node-pending-timeout", 0) div 1_000
   )
 }
 
 /// Whether fencing is enabled without any fence device. All resources are then unmanaged.
-fn unarmed(options: Options): bool = options.fencing and not options.devices
+fn lacksFenceDevice(options: Options): bool = options.fencing and not options.hasFenceDevice
 
-fn placementOf(name: text): Placement = match name {
-  "utilization" => ByRoom
+fn placementOf(name: text): PlacementStrategy = match name {
+  "utilization" => ByUtilization
   "balanced" => Balanced
   "minimal" => Minimal
   _ => ByScore
@@ -45,15 +45,19 @@ fn placementOf(name: text): Placement = match name {
 
 /// Parses no-quorum-policy. The value fence falls back to stop unless fencing is enabled and the partition has quorum or
 /// no-quorum-panic is set.
-fn policyOf(cib: Cib, name: text, fencing: bool): Policy {
+fn policyOf(cib: Cib, name: text, fencing: bool): NoQuorumPolicy {
   if name == "ignore" { return Ignore }
   if name == "freeze" { return Freeze }
   if name == "demote" { return DemoteAll }
-  return if (name == "fence" or name == "suicide") and fencing and (cib.panics or cib.quorate) then FenceAll else Halt
+  return
+    if (name == "fence" or name == "suicide") and fencing and (cib.panics or cib.quorate) then FenceAll
+    else StopResources
 }
 
 /// Whether any resource, or rsc_defaults, provides or requires unfencing.
-fn unfences(cib: Cib): bool = namesUnfencing(cib.resourceDefaults) or exists r in cib.resources: namesUnfencing(r.meta)
+fn usesUnfencing(cib: Cib): bool =
+  namesUnfencing(cib.resourceDefaults) or exists r in cib.resources: namesUnfencing(r.meta)
 
-fn namesUnfencing(blocks: list<Block>): bool =
-  exists b in blocks: word(b.values, "provides", "") == "unfencing" or word(b.values, "requires", "") == "unfencing"
+fn namesUnfencing(blocks: list<NameValueSet>): bool =
+  exists b in blocks:
+    textValue(b.values, "provides", "") == "unfencing" or textValue(b.values, "requires", "") == "unfencing"

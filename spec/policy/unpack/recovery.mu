@@ -1,34 +1,34 @@
 /// Carries out the recovery that on-fail prescribes for a failure found in history (see unpack/failures.mu), and marks for
 /// fencing the offline nodes on which resources are still active.
 
-use policy/actions/actions: act, plain
-use policy/assign/node-scores: prefer
-use policy/unpack/remotes: lost
+use policy/actions/actions: ensureAction, taskKey
+use policy/assign/node-scores: addScore
+use policy/unpack/remotes: markUnclean
 use policy/scores: infinity
-use policy/state: Work, stopped
+use policy/state: SchedulerState, stopped
 
 /// Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there.
-fn remedied(inout work: Work, r: int, h: int, onFail: text, isActive: bool) {
+fn applyOnFail(inout work: SchedulerState, r: int, h: int, onFail: text, isActive: bool) {
   match onFail {
     "demote" => {
       work.resources[r].failed := true
-      work := act(work, r, plain(Demote), Some(h), false).work
+      work := ensureAction(work, r, taskKey(Demote), Some(h), false).work
     }
-    "fence" => work := lost(work, h, FailedThere(r))
-    "reset" => disconnected(work, r, h, isActive)
-    "container" => contained(work, r, h, isActive)
-    "standby" => work.hosts[h] := work.hosts[h] with { standby: true, failStandby: true }
+    "fence" => work := markUnclean(work, h, FailedThere(r))
+    "reset" => recoverConnection(work, r, h, isActive)
+    "container" => recoverContainer(work, r, h, isActive)
+    "standby" => work.nodes[h] := work.nodes[h] with { standby: true, failStandby: true }
     "block" => {
       work.resources[r].managed := false
       work.resources[r].blocked := true
     }
-    "ban" => prefer(work, r, Some(h), -infinity, "it failed there")
-    "stop" => work.resources[r].next := stopped
+    "ban" => addScore(work, r, Some(h), -infinity, "it failed there")
+    "stop" => work.resources[r].nextRole := stopped
     "restart" => {
       if isActive {
         work.resources[r].failed := true
-        work.resources[r].stops := true
-        work := act(work, r, plain(Stop), Some(h), false).work
+        work.resources[r].stopIfFailed := true
+        work := ensureAction(work, r, taskKey(Stop), Some(h), false).work
       }
     }
     _ => ignore "all is well"
@@ -37,49 +37,49 @@ fn remedied(inout work: Work, r: int, h: int, onFail: text, isActive: bool) {
 
 /// Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
 /// reconnect_interval.
-fn disconnected(inout work: Work, r: int, h: int, isActive: bool) {
+fn recoverConnection(inout work: SchedulerState, r: int, h: int, isActive: bool) {
   work.resources[r].failed := true
-  work.resources[r].stops := true
-  if work.resources[r].connects is Some(n)
+  work.resources[r].stopIfFailed := true
+  if work.resources[r].remoteNode is Some(n)
     and work.options.fencing
-    and work.hosts[n].reach == Remote
-    and not work.hosts[n].fenced {
-    work := lost(work, n, ConnectionFailed)
+    and work.nodes[n].kind == Remote
+    and not work.nodes[n].fenced {
+    work := markUnclean(work, n, ConnectionFailed)
   }
-  if isActive { work := act(work, r, plain(Stop), Some(h), false).work }
-  if work.resources[r].pause > 0 { work.resources[r].next := stopped }
+  if isActive { work := ensureAction(work, r, taskKey(Stop), Some(h), false).work }
+  if work.resources[r].reconnectInterval > 0 { work.resources[r].nextRole := stopped }
 }
 
 /// Recovers a resource by restarting its container.
-fn contained(inout work: Work, r: int, h: int, isActive: bool) {
+fn recoverContainer(inout work: SchedulerState, r: int, h: int, isActive: bool) {
   work.resources[r].failed := true
-  work.resources[r].stops := true
+  work.resources[r].stopIfFailed := true
   work := match work.resources[r].container {
     Some(c) =>
-      if work.resources[r].bundle != None then work with { broken: append(work.broken, c) }
-      else act(work, c, plain(Stop), Some(h), false).work
-    None => if isActive then act(work, r, plain(Stop), Some(h), false).work else work
+      if work.resources[r].bundle != None then work with { containersToStop: append(work.containersToStop, c) }
+      else ensureAction(work, c, taskKey(Stop), Some(h), false).work
+    None => if isActive then ensureAction(work, r, taskKey(Stop), Some(h), false).work else work
   }
 }
 
 /// Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
 /// if fencing is enabled.
-fn withLoss(inout work: Work, r: int, h: int) {
-  match work.hosts[h].reach {
+fn recoverFromOfflineNode(inout work: SchedulerState, r: int, h: int) {
+  match work.nodes[h].kind {
     Guest => {
       work.resources[r].failed := true
-      work.resources[r].stops := true
-      work := lost(work, h, ActiveThere(r, false))
+      work.resources[r].stopIfFailed := true
+      work := markUnclean(work, h, ActiveThere(r, false))
     }
     _ => {
       if work.options.fencing {
-        let fails = match work.hosts[h].connection {
+        let fails = match work.nodes[h].connection {
           Some(c) => work.resources[c].failed
           None => true
         }
         // If the connection has not failed, it may be recovered on another node, which makes the fencing unnecessary.
-        if not fails { work.hosts[h].heard := false }
-        work := lost(work, h, ActiveThere(r, not fails))
+        if not fails { work.nodes[h].seen := false }
+        work := markUnclean(work, h, ActiveThere(r, not fails))
       }
     }
   }

@@ -1,4 +1,4 @@
-import { merged, nobody } from '../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import type { Site_ } from '../../../gen/survival/faults.ts'
 import { mapOf } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'

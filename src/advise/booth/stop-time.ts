@@ -1,5 +1,5 @@
 import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
-import { merged, nobody } from '../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { applyEvent, asRecorded, bringAllUp } from '../../../gen/survival/faults.ts'
 import { rec } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'

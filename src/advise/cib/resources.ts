@@ -1,4 +1,4 @@
-import { optionsOf, unarmed } from '../../../gen/policy/unpack/options.ts'
+import { lacksFenceDevice, optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
 import { devicesOf, isReal } from '../../policy/devices.ts'
 import {
@@ -26,7 +26,7 @@ export function resourceFindings(subject: Subject): readonly CibFinding[] {
 }
 
 function missingFenceDevice(subject: Subject): readonly CibFinding[] {
-  if (!unarmed(optionsOf(subject.input.cib))) return []
+  if (!lacksFenceDevice(optionsOf(subject.input.cib))) return []
   const meaning = 'Nothing starts or moves: fencing is enabled, and there is no fence device.'
   const remedy = 'configure a fence device and test it; stonith-enabled=false is only for resources that share no data'
   return [finding('error', 'fenced', subject.optionLines('stonith-enabled', 'fencing-enabled'), meaning, remedy)]

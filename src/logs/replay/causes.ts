@@ -1,4 +1,4 @@
-import { wishesOf } from '../../../gen/policy/constraints/colocations.ts'
+import { thisWithColocations } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { relaxOrder } from '../../advise/cib/candidates.ts'
 import { isEssential } from '../../advise/cib/designs.ts'
@@ -132,7 +132,7 @@ function outscored(inquiry: Inquiry, disruption: Disruption): Link {
   const lost = place !== null && rank >= 0
   const remedies = lost ? stickier(inquiry, id) : []
   // A clone has no single leader.
-  const primaries = wishesOf(work, id).items.flatMap(at => {
+  const primaries = thisWithColocations(work, id).items.flatMap(at => {
     const pull = work.colocations.at(at)
     return pull && place === null && pull.score >= infinity ? pull.primary : []
   })

@@ -1,5 +1,5 @@
-import { current, promoted } from '../../../gen/policy/state.ts'
-import { failuresOn } from '../../../gen/policy/unpack/failures.ts'
+import { activeNodeOf, promoted } from '../../../gen/policy/state.ts'
+import { failCountOn } from '../../../gen/policy/unpack/failures.ts'
 import type { Decision } from '../../policy/decide.ts'
 import { allPrimitives, hostAt, hostName, lineage, resourceAt } from '../../policy/lookup.ts'
 import { longName } from '../../policy/names.ts'
@@ -21,7 +21,7 @@ const harmless = ['Start', 'Promote', 'Reload']
 export function disruptionsOf(decision: Decision): readonly Disruption[] {
   const { work } = decision
   return allPrimitives(work).flatMap(id => {
-    const from = current(work, id)
+    const from = activeNodeOf(work, id)
     const step = stepsOf(decision, id).find(({ what }) => !harmless.includes(what))
     if (from === null || !step) return []
     const { what, where, blocked } = step
@@ -37,7 +37,7 @@ export function notReturning(decision: Decision, name: string, node: string): re
   const from = work.hosts.items.findIndex(one => one.name === node)
   const family = allPrimitives(work).filter(id => lineage(work, id).some(one => resourceAt(work, one).name === name))
   if (from < 0 || family.some(id => resourceAt(work, id).place === from)) return []
-  const id = family.find(one => current(work, one) === null && failuresOn(work, one, from).count > 0)
+  const id = family.find(one => activeNodeOf(work, one) === null && failCountOn(work, one, from).count > 0)
   if (id === undefined) return []
   const resource = resourceAt(work, id)
   const to = hostName(work, resource.place)

@@ -1,6 +1,6 @@
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Pull, promoted, type Spot } from '../../../gen/policy/state.ts'
-import { failuresOn, isTired } from '../../../gen/policy/unpack/failures.ts'
+import { failCountOn, reachedThreshold } from '../../../gen/policy/unpack/failures.ts'
 import { agentManaged } from '../../advise/cib/agent-managed.ts'
 import { clearAdvice } from '../../advise/cib/leftovers.ts'
 import { shellWord } from '../../core/shell.ts'
@@ -62,7 +62,7 @@ function suspectsOf(inquiry: Inquiry, disruption: Disruption): readonly Suspect[
   const top = topOf(inquiry, id)
   const bound = inquiry.subject.boundTo(top)
   const isBound = (one: number) => bound.has(topOf(inquiry, one))
-  const tired = allPrimitives(work).filter(one => isBound(one) && isTired(work, one, from))
+  const tired = allPrimitives(work).filter(one => isBound(one) && reachedThreshold(work, one, from))
   const spots = work.locations.items
     .filter(one => isBound(one.resource) && margin(one, from) > 0)
     .sort((a, b) => margin(b, from) - margin(a, from))
@@ -89,7 +89,7 @@ function margin({ scores }: Spot, from: number): number {
 function threshold(inquiry: Inquiry, id: number, from: number): Suspect {
   const { work } = inquiry.decision
   const { name } = resourceAt(work, id)
-  const { count } = failuresOn(work, id, from)
+  const { count } = failCountOn(work, id, from)
   const node = hostAt(work, from).name
   const reason = {
     ...{ kind: 'migration-threshold' as const, ids: [name], undo: settingMeta(name, 'migration-threshold', '0') },

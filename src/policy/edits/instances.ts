@@ -1,6 +1,6 @@
-import { found } from '../../../gen/policy/scheduler.ts'
+import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import type { Resource, Work_ } from '../../../gen/policy/state.ts'
-import { withHistory } from '../../../gen/policy/unpack/history.ts'
+import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../input.ts'
@@ -20,7 +20,7 @@ export function instancesOf(root: Element, id: string): readonly Instance[] {
   const [resource] = lineageOf(root, id)
   const names = new Set([resource, ...membersOf(resource)].map(idOf))
   // The time is 1, not 0: members get it as their joining time, and 0 would mean that they are not members.
-  const work = unpacked.get(root) ?? withHistory(found(inputOf(bare(root), 1).cib))
+  const work = unpacked.get(root) ?? unpackHistory(unpackConfiguration(inputOf(bare(root), 1).cib))
   unpacked.set(root, work)
   return work.resources.items
     .filter(one => one.sort === 'Primitive' && names.has(one.name))

@@ -1,7 +1,7 @@
-import { configured } from '../../../gen/policy/actions/recurring.ts'
-import { type Action, current, promoted, type Task, topOf, type Work_ } from '../../../gen/policy/state.ts'
-import { recorded } from '../../../gen/policy/unpack/failures.ts'
-import { instances, perNode, promotions, promotionsPerNode } from '../../../gen/policy/unpack/resources.ts'
+import { configuredMonitors } from '../../../gen/policy/actions/recurring.ts'
+import { type Action, activeNodeOf, promoted, type Task, topOf, type Work_ } from '../../../gen/policy/state.ts'
+import { historyOn } from '../../../gen/policy/unpack/failures.ts'
+import { cloneMax, cloneNodeMax, promotedMax, promotedNodeMax } from '../../../gen/policy/unpack/resources.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import type { Decision } from '../decide.ts'
 import { ocf } from '../exit-codes.ts'
@@ -75,12 +75,12 @@ function resourceMeta(decision: Decision, id: number): Values {
 
 function cloneMeta(work: Work_, clone: number): Values {
   const { unique, notify, promotable } = resourceAt(work, clone)
-  const [all, each] = [String(promotions(work, clone)), String(promotionsPerNode(work, clone))]
+  const [all, each] = [String(promotedMax(work, clone)), String(promotedNodeMax(work, clone))]
   return {
     globally_unique: String(unique),
     notify: String(notify),
-    clone_max: String(instances(work, clone)),
-    clone_node_max: String(perNode(work, clone)),
+    clone_max: String(cloneMax(work, clone)),
+    clone_node_max: String(cloneNodeMax(work, clone)),
     ...(promotable && { promoted_max: all, promoted_node_max: each, master_max: all, master_node_max: each }),
   }
 }
@@ -99,7 +99,7 @@ function taskMeta(work: Work_, action: Action, id: number): Values {
     case 'MigrateTo':
     case 'MigrateFrom':
       return {
-        migrate_source: hostName(work, current(work, id)),
+        migrate_source: hostName(work, activeNodeOf(work, id)),
         migrate_target: hostName(work, place),
         ...(action.task === 'MigrateTo' && connects === null && { 'record-pending': 'true' }),
       }
@@ -110,10 +110,11 @@ function taskMeta(work: Work_, action: Action, id: number): Values {
 
 /** The call id of a monitor that is cancelled because it is no longer wanted, rather than for a change of role. */
 function obsoleteCall(work: Work_, { host, key: { interval } }: Action, id: number): number | undefined {
-  const wanted = !resourceAt(work, id).maintenance && configured(work, id).items.some(one => one.interval === interval)
+  const wanted =
+    !resourceAt(work, id).maintenance && configuredMonitors(work, id).items.some(one => one.interval === interval)
   return wanted || host === null
     ? undefined
-    : recorded(work, id, host).items.findLast(one => one.interval === interval)?.call
+    : historyOn(work, id, host).items.findLast(one => one.interval === interval)?.call
 }
 
 /** The expected exit code of a monitor, unless it is 0. A probe expects the state before the transition, other monitors the one after. */
@@ -128,7 +129,7 @@ function expectedOf(work: Work_, { key, host }: Action, id: number): number | un
 function guestMeta(work: Work_, action: Action, id: number): Values {
   const launcher = launcherOf(work, action.host)
   if (launcher === null) return {}
-  const [before, after] = [current(work, launcher), resourceAt(work, launcher).place]
+  const [before, after] = [activeNodeOf(work, launcher), resourceAt(work, launcher).place]
   const hosts: Partial<Record<Task, number | null>> = {
     Stop: before,
     Demote: before,

@@ -1,5 +1,5 @@
 import { type Action, promoted } from '../../../gen/policy/state.ts'
-import { type About, nobody } from '../../../gen/policy/values.ts'
+import { type About, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { readBoolean, readMs, readRole } from '../../formats/cib/data-types.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'

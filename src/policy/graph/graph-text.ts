@@ -1,5 +1,5 @@
-import { type Action, current, type Resource, type Task, type Work_ } from '../../../gen/policy/state.ts'
-import { merged, nobody, truth, word } from '../../../gen/policy/values.ts'
+import { type Action, activeNodeOf, type Resource, type Task, type Work_ } from '../../../gen/policy/state.ts'
+import { boolValue, merged, emptyContext as nobody, textValue } from '../../../gen/policy/values.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { Decision } from '../decide.ts'
@@ -40,18 +40,18 @@ export function priorityOf(work: Work_, { priority, resource }: Action): number 
 }
 
 export function startFailureIsFatal(work: Work_): boolean {
-  return truth(merged(work.cib.settings, nobody), 'start-failure-is-fatal', true)
+  return boolValue(merged(work.cib.settings, nobody), 'start-failure-is-fatal', true)
 }
 
 function optionsOf(work: Work_): Tag['attributes'] {
   const settings = merged(work.cib.settings, nobody)
   const migrations = settings.get('migration-limit')?.number ?? 0
   return {
-    'cluster-delay': word(settings, 'cluster-delay', '60s'),
-    'fencing-timeout': word(settings, 'fencing-timeout', word(settings, 'stonith-timeout', '60s')),
+    'cluster-delay': textValue(settings, 'cluster-delay', '60s'),
+    'fencing-timeout': textValue(settings, 'fencing-timeout', textValue(settings, 'stonith-timeout', '60s')),
     'failed-stop-offset': 'INFINITY',
     'failed-start-offset': startFailureIsFatal(work) ? 'INFINITY' : '1',
-    'batch-limit': word(settings, 'batch-limit', '0'),
+    'batch-limit': textValue(settings, 'batch-limit', '0'),
     transition_id: 1,
     'migration-limit': migrations > 0 ? migrations : undefined,
   }
@@ -102,7 +102,7 @@ function routerOf(work: Work_, action: Action): number | null {
   const connection = action.host === null || action.task === 'Fence' ? null : hostAt(work, action.host).connection
   if (connection === null) return null
   const { place, migration } = resourceAt(work, connection)
-  const now = current(work, connection)
+  const now = activeNodeOf(work, connection)
   return migration === null && beforeMove.includes(announcedTask(action)) ? (now ?? place) : (place ?? now)
 }
 

@@ -1,6 +1,6 @@
 import {
   type Action,
-  current,
+  activeNodeOf,
   promoted,
   stopped,
   type Task,
@@ -64,7 +64,7 @@ function happens(work: Work_, { optional, runnable, host, task }: Action): boole
 
 function machineOf(work: Work_, host: number): number {
   const launcher = launcherOf(work, host)
-  return (launcher === null ? null : current(work, launcher)) ?? host
+  return (launcher === null ? null : activeNodeOf(work, launcher)) ?? host
 }
 
 function listed(work: Work_, name: string, entries: readonly Entry[]): Values {

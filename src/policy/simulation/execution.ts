@@ -1,5 +1,5 @@
 import type { Synapse } from '../../../gen/policy/scheduler.ts'
-import { type Cue, CueShape, rehearsed } from '../../../gen/policy/simulation.ts'
+import { type Cue, CueShape, executionOrder } from '../../../gen/policy/simulation.ts'
 import type { Action } from '../../../gen/policy/state.ts'
 import { List } from '../../core/value.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
@@ -60,7 +60,7 @@ export function executionOf(
       fails: failure !== undefined,
     }),
   )
-  return rehearsed(new List(cues)).items.map(at => all[at] as Executed)
+  return executionOrder(new List(cues)).items.map(at => all[at] as Executed)
 }
 
 function concerns(spec: OperationSpec, { action, named, subject }: Omit<Executed, 'failure'>): boolean {

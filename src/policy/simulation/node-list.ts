@@ -1,6 +1,6 @@
-import { worth } from '../../../gen/policy/constraints/health.ts'
+import { healthScore as worth } from '../../../gen/policy/constraints/health.ts'
 import type { Host, Work_ } from '../../../gen/policy/state.ts'
-import { merged, nobody, word } from '../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody, textValue } from '../../../gen/policy/values.ts'
 import { readingOf } from '../records.ts'
 import { nameList, remarks } from './outline.ts'
 
@@ -40,7 +40,7 @@ function stateOf({ unclean, online, pending, standby, maintenance, failStandby }
 /** A number counts as the colour whose score it does not exceed. */
 function healthOf({ cib }: Work_, host: number): string | false {
   const settings = merged(cib.settings, nobody)
-  const strategy = word(settings, 'node-health-strategy', 'none')
+  const strategy = textValue(settings, 'node-health-strategy', 'none')
   const scoreOf = (colour: string) => worth(settings, strategy, readingOf(colour))
   const is = (colour: string) =>
     (cib.nodes.at(host)?.health.items ?? []).some(

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../../gen/policy/cib.ts'
 import { promoted, type Resource, started, stopped, topOf, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
-import { ageOf, masked, pending, type Reading_ } from '../../../gen/policy/unpack/operations.ts'
+import { expiryOf, isMaskedProbeFailure, pending, type Reading_ } from '../../../gen/policy/unpack/operations.ts'
 import { exitText } from '../exit-codes.ts'
 import { elementOf } from '../graph/configuration.ts'
 import { grouped, hostAt, hostName, resourceAt, roleName } from '../lookup.ts'
@@ -95,7 +95,7 @@ export function pendingTask(display: Display, { name, pendingAt }: Resource): st
 export function failedProbe({ work, unusual }: Display, id: number, on: number | null): string | undefined {
   const probe = unusual.get(resourceAt(work, id).name)?.find(({ host, outcome }) => {
     const reading = { work, r: id, h: host } as Reading_
-    return (on ?? host) === host && masked(reading, outcome) && !ageOf(reading, outcome).over
+    return (on ?? host) === host && isMaskedProbeFailure(reading, outcome) && !expiryOf(reading, outcome).over
   })
   return probe && exitText(probe.outcome.code)
 }

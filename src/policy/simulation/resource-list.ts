@@ -1,6 +1,14 @@
 import { active } from '../../../gen/policy/actions/actions.ts'
-import { current, promoted, roleOf, stopped, unknown_, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
-import { instances } from '../../../gen/policy/unpack/resources.ts'
+import {
+  activeNodeOf as current,
+  promoted,
+  roleOf,
+  stopped,
+  unknown_,
+  unpromoted,
+  type Work_,
+} from '../../../gen/policy/state.ts'
+import { cloneMax } from '../../../gen/policy/unpack/resources.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { replicaAddress } from '../graph/attributes.ts'
 import { grouped, hostAt, primitivesOf, resourceAt } from '../lookup.ts'
@@ -94,7 +102,7 @@ function anonymousItems(display: Display, id: number): readonly Item[] {
     ...present.filter(one => one.host === undefined).map(one => itemOf(display, one.member)),
     ...nameList('Promoted', upper),
     ...nameList(clone.promotable ? `Unpromoted${remarks(target === unpromoted && 'target-role')}` : 'Started', lower),
-    ...(upper.length + lower.length < instances(work, id) ? idleNodes(display, id, target) : []),
+    ...(upper.length + lower.length < cloneMax(work, id) ? idleNodes(display, id, target) : []),
   ]
 }
 

@@ -1,7 +1,7 @@
-import { withLocks } from '../../../gen/policy/constraints/locks.ts'
-import { found } from '../../../gen/policy/scheduler.ts'
+import { applyShutdownLocks } from '../../../gen/policy/constraints/locks.ts'
+import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { stopped, unknown_ } from '../../../gen/policy/state.ts'
-import { withHistory } from '../../../gen/policy/unpack/history.ts'
+import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import type { PolicyInput } from '../input.ts'
 import { allPrimitives, resourceAt } from '../lookup.ts'
 import type { Status } from './cluster-status.ts'
@@ -10,7 +10,7 @@ import { section } from './outline.ts'
 import { resourceList } from './resource-list.ts'
 
 export function statusOf(input: PolicyInput): Status {
-  return { input, work: withLocks(withHistory(found(input.cib))) }
+  return { input, work: applyShutdownLocks(unpackHistory(unpackConfiguration(input.cib))) }
 }
 
 /** With `pending`, a resource is shown with the action that is under way. */

@@ -1,7 +1,7 @@
-import { age } from '../../../gen/policy/graph/synapses.ts'
+import { creationOrder } from '../../../gen/policy/graph/synapses.ts'
 import {
   type Action,
-  current,
+  activeNodeOf,
   promoted,
   type Resource,
   started,
@@ -44,7 +44,7 @@ export function transitionSummary(decision: Decision): string {
 export function fencingLines(decision: Decision): readonly string[] {
   const { work } = decision
   return work.events.values
-    .toSorted((a, b) => age(work, b) - age(work, a))
+    .toSorted((a, b) => creationOrder(work, b) - creationOrder(work, a))
     .map(id => work.actions.at(id) as Action)
     .filter(({ task, optional }) => task === 'Fence' && !optional)
     .map(action => {
@@ -81,7 +81,7 @@ interface Verdict {
 export function stepsOf(decision: Decision, id: number): readonly Step[] {
   const { work } = decision
   const resource = resourceAt(work, id)
-  const [from, to] = [current(work, id), resource.place]
+  const [from, to] = [activeNodeOf(work, id), resource.place]
   if (!resource.managed || (from === null && (to === null || resource.removed))) return []
   const actions = actionsFor(work, id)
   const course: Course = {

@@ -1,5 +1,5 @@
 import { reasonsOf } from '../../../gen/policy/assign/node-scores.ts'
-import { wishesOf } from '../../../gen/policy/constraints/colocations.ts'
+import { thisWithColocations } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import type { Work_ } from '../../../gen/policy/state.ts'
 import { grouped, hostAt, lineage, memoised, primitivesOf, resourceAt } from '../lookup.ts'
@@ -76,7 +76,7 @@ function excluded(work: Work_, id: number, { score, shares }: NodeScore): Reason
 /** Explains a rejection for which the scheduler recorded no reason. */
 function unrecorded(work: Work_, id: number, score: number): string {
   if (score < 0) return `its score is ${scoreText(score)}`
-  const mandatory = wishesOf(work, id)
+  const mandatory = thisWithColocations(work, id)
     .items.flatMap(at => work.colocations.at(at) ?? [])
     .filter(one => one.score >= infinity)
   if (mandatory.length === 0) return 'the rest of its instance has no node'

@@ -1,5 +1,5 @@
-import { current, promoted, stopped, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
-import { unarmed } from '../../../gen/policy/unpack/options.ts'
+import { activeNodeOf, promoted, stopped, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { lacksFenceDevice } from '../../../gen/policy/unpack/options.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
 import { actionsFor, grouped, hostAt, hostName, launcherOf, lineage, memoised, resourceAt } from '../lookup.ts'
@@ -88,7 +88,7 @@ function overriding(work: Work_, id: number): Reason | undefined {
 
 function unmanagedText(work: Work_, id: number): string {
   const { blocked, failed, maintenance, active } = resourceAt(work, id)
-  if (unarmed(work.options)) return 'fencing is enabled and there is no fence device'
+  if (lacksFenceDevice(work.options)) return 'fencing is enabled and there is no fence device'
   if (maintenance) return work.options.maintenance ? 'maintenance-mode is set' : 'it or its node is in maintenance'
   if (!blocked) return 'it is unmanaged'
   if (active.size > 1) return 'it is blocked, being active on several nodes'
@@ -99,7 +99,7 @@ function unmanagedText(work: Work_, id: number): string {
 function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Reason {
   const [rival] = rejections
   const { place, number } = resourceAt(work, id)
-  const left = rejections.find(one => one.host === current(work, id))
+  const left = rejections.find(one => one.host === activeNodeOf(work, id))
   if (place === null) {
     const relevant = rejections.filter(one => one.rank > ranks.unavailable || one === left || number !== null)
     return relevant.length === 0 ? { text: 'no node is available' } : joined(work, relevant)

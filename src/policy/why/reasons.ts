@@ -1,7 +1,7 @@
-import { followersOf, wishesOf } from '../../../gen/policy/constraints/colocations.ts'
+import { thisWithColocations, withThisColocations } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Host, type Pull, stopped, unknown_, type Work_ } from '../../../gen/policy/state.ts'
-import { failuresOn, recorded } from '../../../gen/policy/unpack/failures.ts'
+import { failCountOn, historyOn } from '../../../gen/policy/unpack/failures.ts'
 import { exitText } from '../exit-codes.ts'
 import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.ts'
 import { longName } from '../names.ts'
@@ -42,9 +42,12 @@ export function contributionReason(work: Work_, id: number, share: Contribution)
   const node = hostAt(work, host).name
   const family = lineage(work, id)
   const among = (some: readonly number[]) => some.map(at => work.colocations.at(at)).find(one => one?.name === because)
-  const colocation = among([...wishesOf(work, id).items, ...family.flatMap(one => work.wishes.at(one)?.items ?? [])])
+  const colocation = among([
+    ...thisWithColocations(work, id).items,
+    ...family.flatMap(one => work.wishes.at(one)?.items ?? []),
+  ])
   if (colocation) return colocationReason(work, colocation)
-  const follower = among(followersOf(work, id).items)
+  const follower = among(withThisColocations(work, id).items)
   if (follower)
     return {
       text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, contribute ${scoreText(score)} for ${node}`,
@@ -98,8 +101,8 @@ function colocationReason(work: Work_, { name, dependent, primary, primaryRole, 
 
 /** The last failure on a node and the fail count, in brackets. The result is empty if there is neither. */
 export function failureText(work: Work_, id: number, host: number): string {
-  const last = recorded(work, id, host).items.findLast(one => one.latest)
-  const { count } = failuresOn(work, id, host)
+  const last = historyOn(work, id, host).items.findLast(one => one.latest)
+  const { count } = failCountOn(work, id, host)
   const ending =
     last && (last.status === timedOut ? 'timed out' : `returned ${last.code}, ${exitText(last.code).toLowerCase()}`)
   const facts = [

@@ -1,4 +1,4 @@
-import { type About, nobody } from '../../../gen/policy/values.ts'
+import { type About, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { type Pair, type ValueSet, withValue } from '../../policy/edits/values.ts'

@@ -1,6 +1,6 @@
 import { active } from '../../../gen/policy/actions/actions.ts'
 import { type Resource, started, stopped, topOf, unpromoted } from '../../../gen/policy/state.ts'
-import { merged, nobody, time } from '../../../gen/policy/values.ts'
+import { durationValue, merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { allPrimitives, grouped, hostAt, primitivesOf, resourceAt, roleName } from '../../policy/lookup.ts'
@@ -88,7 +88,7 @@ function summary(status: Status): Tag {
       'no-quorum-policy': policies[options.policy],
       'maintenance-mode': options.maintenance,
       'stop-all-resources': options.stopAll,
-      'stonith-timeout-ms': time(merged(cib.settings, nobody), 'stonith-timeout', 60_000),
+      'stonith-timeout-ms': durationValue(merged(cib.settings, nobody), 'stonith-timeout', 60_000),
       'priority-fencing-delay-ms': options.priorityDelay * 1000,
     }),
   ])

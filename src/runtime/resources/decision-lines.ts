@@ -2,7 +2,7 @@ import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { stopped, type Task, type Work_ } from '../../../gen/policy/state.ts'
-import { failuresOn, recorded } from '../../../gen/policy/unpack/failures.ts'
+import { failCountOn, historyOn } from '../../../gen/policy/unpack/failures.ts'
 import { causeText } from '../../policy/causes.ts'
 import { actionAt, actionsFor, hostName, resourceAt } from '../../policy/lookup.ts'
 import { longName } from '../../policy/names.ts'
@@ -43,12 +43,12 @@ function failureLines(work: Work_, id: number, here: number): string[] {
   if (!failed) return []
   return active.items.flatMap(host => {
     const node = hostName(work, host)
-    const last = recorded(work, id, host).items.findLast(one => one.latest)
+    const last = historyOn(work, id, host).items.findLast(one => one.latest)
     if (!last) return []
     const { task, interval, expected, status, code } = last
     const counted = work.cib.nodes.at(host)?.failures.items
     const reason = counted?.find(one => one.name === name && one.task === task && one.interval === interval)?.reason
-    const { count } = failuresOn(work, id, host)
+    const { count } = failCountOn(work, id, host)
     const text = resultText({ name, task, interval, expected } as Job, { status, code, ...(reason && { reason }) })
     const limit = threshold < infinity ? ` of ${threshold}` : ''
     return [

@@ -1,10 +1,10 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { active } from '../../../gen/policy/actions/actions.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
-import { found } from '../../../gen/policy/scheduler.ts'
+import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { started, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
-import { withHistory } from '../../../gen/policy/unpack/history.ts'
+import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { allPrimitives, grouped, hostAt, lineage, resourceAt, roleName } from '../../policy/lookup.ts'
@@ -34,7 +34,7 @@ export function resourceMetrics({ node, state }: Pick<Host, 'node' | 'state'>): 
 }
 
 function statusMetrics(cluster: Cluster): Metric[] {
-  const work = withHistory(found(cluster.cib))
+  const work = unpackHistory(unpackConfiguration(cluster.cib))
   const { fencing, maintenance } = work.options
   return [
     gauge(named('nodes'), 'Whether a node is in this status.', nodeSamples(work)),

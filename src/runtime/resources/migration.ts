@@ -1,7 +1,7 @@
 import { EditLogShape, noEdits } from '../../../gen/cluster/edits.ts'
 import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster/messages.ts'
 import { StoredShape } from '../../../gen/cluster/replication.ts'
-import { merged, nobody } from '../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { attributesOf } from '../../../gen/policy/unpack/nodes.ts'
-import { type About, nobody } from '../../../gen/policy/values.ts'
+import { type About, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { childrenOf } from '../../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from '../../policy/document.ts'
 import { memoised } from '../../policy/lookup.ts'

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
-import { found } from '../../../gen/policy/scheduler.ts'
+import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
@@ -126,7 +126,7 @@ const knownTraits = new WeakMap<object, { readonly cib: Cib; readonly traits: Re
 function traitsIn(cib: Cib): ReadonlyMap<string, Traits> {
   const known = knownTraits.get(cib.resources)
   if (known?.cib.settings === cib.settings && known.cib.resourceDefaults === cib.resourceDefaults) return known.traits
-  const work = found(cib)
+  const work = unpackConfiguration(cib)
   const traits = new Map<string, Traits>(
     cib.resources.items.filter(one => one.sort === 'Primitive').map(one => [one.name, {}]),
   )

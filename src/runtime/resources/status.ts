@@ -3,9 +3,9 @@ import type { Request } from '../../../gen/cluster/fencer.ts'
 import { type Cluster, satellitesOf } from '../../../gen/cluster/messages.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import type { Host } from '../../../gen/policy/state.ts'
-import { hostsOf, isSatellite } from '../../../gen/policy/unpack/nodes.ts'
+import { isSatellite, unpackNodes } from '../../../gen/policy/unpack/nodes.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
-import { nobody } from '../../../gen/policy/values.ts'
+import { emptyContext as nobody } from '../../../gen/policy/values.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -73,7 +73,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const options = optionsOf(cib)
-  const hosts = hostsOf(cib, options).items
+  const hosts = unpackNodes(cib, options).items
   const attributes = shownAttributes(replica.cluster, attributesOf(node, state))
   const satellites = satellitesOf(replica.cluster).items
   const remote = new Set(satellites.map(nameOf))

@@ -1,5 +1,5 @@
 import { promoted } from '../../../gen/policy/state.ts'
-import { merged, nobody } from '../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import type { Element } from '../../formats/cib/xml.ts'

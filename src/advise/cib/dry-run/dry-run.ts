@@ -1,6 +1,6 @@
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
-import { optionsOf, unarmed } from '../../../../gen/policy/unpack/options.ts'
+import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts'
 import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
@@ -178,7 +178,7 @@ function warningsOf({ scene, scope, subject }: Settled): readonly string[] {
   })
   return [
     ...(scene.at.cib.quorate ? [] : ['The cluster has no quorum.']),
-    ...(unarmed(optionsOf(scene.at.cib))
+    ...(lacksFenceDevice(optionsOf(scene.at.cib))
       ? ['Nothing can start: fencing is enabled, and there is no fence device.']
       : []),
     ...sentences,

@@ -1,7 +1,7 @@
 import type { Cib, Constraint, ResourceEntry } from '../../../../gen/policy/cib.ts'
 import { oppositesIn } from '../../../../gen/policy/constraints/unowned.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
-import { merged, nobody, room } from '../../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody, utilizationOf } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'
 import { edgesOf, reachable, undirected } from '../graph.ts'
@@ -58,7 +58,7 @@ function indicesOf(entries: readonly ResourceEntry[], test: (entry: ResourceEntr
 function linksIn(cib: Cib): readonly Link[] {
   const entries = cib.resources.items
   const counted = optionsOf(cib).placement !== 'ByScore'
-  const [first = 0, ...rivals] = indicesOf(entries, one => counted && room(merged(one.meta, nobody)).size > 0)
+  const [first = 0, ...rivals] = indicesOf(entries, one => counted && utilizationOf(merged(one.meta, nobody)).size > 0)
   return [
     ...entries.map(({ parent }, at): Link => [at, parent ?? at]),
     ...entries.map(({ meta }, at): Link => [at, merged(meta, nobody).get('#container')?.number ?? at]),

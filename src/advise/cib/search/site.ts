@@ -2,7 +2,7 @@ import { applicable, usersOf } from '../../../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { schedule } from '../../../../gen/policy/scheduler.ts'
 
-import { type Block, merged, nobody, type Rule } from '../../../../gen/policy/values.ts'
+import { type Block, merged, emptyContext as nobody, type Rule } from '../../../../gen/policy/values.ts'
 import type { Site_ } from '../../../../gen/survival/faults.ts'
 import type { Device } from '../../../../gen/survival/fencer.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'

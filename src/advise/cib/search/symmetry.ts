@@ -1,5 +1,5 @@
 import { schedule } from '../../../../gen/policy/scheduler.ts'
-import { room } from '../../../../gen/policy/values.ts'
+import { utilizationOf } from '../../../../gen/policy/values.ts'
 import { confirms } from '../../../../gen/survival/fencer.ts'
 import type { Scene } from '../../../../gen/survival/properties.ts'
 import { key, rec, type SortedSet, setOf } from '../../../core/value.ts'
@@ -62,7 +62,7 @@ function nodeClasses({ start, site }: Scope): readonly string[] {
         connection,
         locations.items.map(one => one.scores.at(host)),
         compared.map(name => attributes.get(name)?.text),
-        key(room(attributes)),
+        key(utilizationOf(attributes)),
         start.cib.nodes.at(host)?.health.canonical,
         site.fencer.levels.at(host)?.items.map(level => level.items.map(one => [one.real, one.hosts.size])),
         scarce.map(one => one.hosts.has(host)),

@@ -1,4 +1,4 @@
-import { nobody } from '../../../../gen/policy/values.ts'
+import { emptyContext as nobody } from '../../../../gen/policy/values.ts'
 import { readBoolean, readMs } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import type { Document } from '../../../policy/document.ts'

@@ -3,7 +3,7 @@ import type { AttributesAre, Cluster } from '../../../../gen/cluster/messages.ts
 import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
-import { merged, nobody } from '../../../../gen/policy/values.ts'
+import { merged, emptyContext as nobody } from '../../../../gen/policy/values.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { codeTexts, statuses } from '../agents/operation.ts'
 import { instanceOf } from '../operations.ts'
