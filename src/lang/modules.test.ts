@@ -207,3 +207,17 @@ describe('ordered variants', () => {
     expect(errorsOf({ a: type + text })).toEqual([`spec/a.mu:2 ${message}`])
   })
 })
+
+test('a message can be sent from a field, although the file does not import its type', () => {
+  const machine = `use messages: Saved
+machine Resender {
+  state { saved: Saved? = None }
+  on start { if saved is Some(one) { send one.ping to self } }
+}`
+  const program = programOf({ messages: 'message Ping(n: int)\ntype Saved = { ping: Ping }', resender: machine })
+  expect(
+    machinesOf(program)
+      .get('Resender')
+      ?.sends.map(one => one.name),
+  ).toEqual(['Ping'])
+})

@@ -170,7 +170,7 @@ function effect(scope: Scope, stmt: EffectStmt, site: SiteOf): TStmt {
       const message = infer(scope, stmt.kind === 'emit' ? stmt.signal : stmt.message)
       const wanted = stmt.kind === 'emit' ? 'signal' : 'message'
       const shape = message.type.kind === 'record' ? message.type : undefined
-      if (!shape || sortOf(scope, shape.name) !== wanted) {
+      if (!shape || sortOf(scope, shape) !== wanted) {
         if (!isUnknown(message.type))
           report(
             scope,
@@ -373,7 +373,11 @@ function pathOf(scope: Scope, place: Place, start: Type): { path: TPathStep[]; t
   return { path, type }
 }
 
-function sortOf(scope: Scope, name: string): string | undefined {
-  const symbol = scope.module.visible.get(name)
-  return symbol?.kind === 'type' ? symbol.sort : undefined
+/** How a record type was declared. This file need not import it: the value may be a field of another type. */
+function sortOf(scope: Scope, shape: { readonly name: string }): string | undefined {
+  const symbols = [scope.module.visible, ...[...scope.program.modules.values()].map(one => one.own)].map(all =>
+    all.get(shape.name),
+  )
+  for (const symbol of symbols) if (symbol?.kind === 'type' && symbol.shape === shape) return symbol.sort
+  return undefined
 }
