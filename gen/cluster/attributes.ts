@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '4f691e79777222b44c6ff7b274f07fc90a9208bd45417ed67ba069a8d7f95409',
+  hash: 'd866eba5be94e01bb0cbfa688c3caf976f47fb75cd09ba5c1b75cecd094891e7',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -2924,7 +2924,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'ff8cd3a79c9c026c498b1130d51ebea308c11749c4dd0611327db3d2d04916c4',
+  hash: '3816321f4a9b8cb291659738e18c0a3e734d114ede8762dfc10b5ac103aa6280',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '63c60bd8da6ba44b7c5207007213d8d2aaf33c897dd4481900be83df3a8edd60',
+  hash: 'e478a8c2507fa94ee5b4e7aaaa77ea27a2ed57cd915edca0e181e6777af161da',
   config: settings.fields,
   phases: [],
   state: rules.state,

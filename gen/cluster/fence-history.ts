@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '2c831973503d08ce4f0c2b5855f6df7ab556d706dc2810bb5ece159d9c379e2e',
+  hash: 'a9a915a4ec2912fef2daba0ac43fa7d1c964271cf7647af5a4ff18096a698287',
   config: settings.fields,
   phases: [],
   state: rules.state,

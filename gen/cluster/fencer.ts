@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'fef3afb0eec4d44782bc993fdc921e464eb65d9851e6a31dd766582438d46263',
+  hash: 'b248cc243a344ba0bebfffa6766e6cffbfc8f1f3ffcd63b949bbb1cb3ff2d99d',
   config: settings.fields,
   phases: [],
   state: rules.state,

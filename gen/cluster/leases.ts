@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '415ba7a91ce7abbe7a875729ad8de972aa1ead8e958f0b9a17709e90bdfc2d5a',
+  hash: '137951df5527c2b7a1dfae13a6198d8f9a520830472f0b597b6b68625fded186',
   config: settings.fields,
   phases: [],
   state: rules.state,

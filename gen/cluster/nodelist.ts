@@ -550,7 +550,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '956b38b4c1dee999dc301bfc9db852ec677c95dc3ce88dd67303ef9dc1633e52',
+  hash: '1d5e7c6b317c7c72ffa66d8b4f4aa298f9165cdfd1a9dc45e80db53a00066b04',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'c0ed54c5eaa7626316aecab0e561eb5bd3ad70acf6b4d8ac9e2d6b1dec0153bd',
+  hash: '0860848168c31881fb45d5258754841562fd3233cd44eaeccc47d6edcc2c493d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '08721ba51b5d1e3519223357381a8a0968360a4fd07fe1dea37a3fc557a78ce7',
+  hash: '675283822d84e8126626e0de030128c8f71ed3ad05dc8a132dcab1003c4e0c56',
   config: settings.fields,
   phases: [],
   state: rules.state,

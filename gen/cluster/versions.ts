@@ -228,7 +228,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '14b689bbe580b431115967ecd6b01db27573d91e479e74a7b672cbe11d643f56',
+  hash: '28679552bf049a79e06a0faf5acbea1e2569d69d0a656841196fb1175938cbfd',
   config: settings.fields,
   phases: [],
   state: rules.state,

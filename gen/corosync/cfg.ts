@@ -703,7 +703,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'corosync/cfg',
-  hash: 'df9748a1c66d2f87cd5deaa6e6f3cac4ea4769547176ca787a37f50ddac4c4a1',
+  hash: '064f63760dfcb2632ffd747ddb300675106738d30419202d860cbbd673e8caec',
   config: settings.fields,
   phases: [],
   state: rules.state,

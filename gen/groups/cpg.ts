@@ -91,18 +91,18 @@ import {
 const file = 'spec/groups/cpg.mu'
 const { int, itemAt, min, sum, unmatched, valueAt } = partialOps(file)
 
-/** A member of a group, as it is reported to clients. (spec/groups/cpg.mu:32) */
+/** A member of a group, as it is reported to clients. (spec/groups/cpg.mu:33) */
 export type Address = Rec & { readonly node: NodeId; readonly pid: number }
 
-/** A process that joined or left, and the reason. (spec/groups/cpg.mu:34) */
+/** A process that joined or left, and the reason. (spec/groups/cpg.mu:35) */
 export type Change = Rec & { readonly node: NodeId; readonly pid: number; readonly reason: CpgReason }
 
-/** The result of a request. The names are those of cs_error_t. (spec/groups/cpg.mu:36) */
+/** The result of a request. The names are those of cs_error_t. (spec/groups/cpg.mu:37) */
 export type CpgResult = 'Ok' | 'TryAgain' | 'Exist' | 'NotExist' | 'Busy' | 'TooBig' | 'NotSupported'
 
 /**
  * From a client, which the host identifies by a number: join a group as process `pid`. A client is in one group at a time.
- * (spec/groups/cpg.mu:41)
+ * (spec/groups/cpg.mu:42)
  */
 export type CpgJoin = Rec & {
   readonly kind: 'CpgJoin'
@@ -111,10 +111,10 @@ export type CpgJoin = Rec & {
   readonly pid: number
 }
 
-/** spec/groups/cpg.mu:42 */
+/** spec/groups/cpg.mu:43 */
 export type CpgLeave = Rec & { readonly kind: 'CpgLeave'; readonly client: number }
 
-/** Multicast this to the group; `size` is in bytes. (spec/groups/cpg.mu:44) */
+/** Multicast this to the group; `size` is in bytes. (spec/groups/cpg.mu:45) */
 export type CpgMcast = Rec & {
   readonly kind: 'CpgMcast'
   readonly client: number
@@ -122,23 +122,23 @@ export type CpgMcast = Rec & {
   readonly size: number
 }
 
-/** A piece of a message, of at most `largest` bytes. (spec/groups/cpg.mu:46) */
+/** A piece of a message, of at most `largest` bytes. (spec/groups/cpg.mu:47) */
 export type Fragment = Rec & { readonly body: string; readonly size: number }
 
-/** Multicast one message that is too large for `CpgMcast`. (spec/groups/cpg.mu:48) */
+/** Multicast one message that is too large for `CpgMcast`. (spec/groups/cpg.mu:49) */
 export type CpgMcastFragments = Rec & {
   readonly kind: 'CpgMcastFragments'
   readonly client: number
   readonly fragments: List<Fragment>
 }
 
-/** The client has finalised or disconnected. (spec/groups/cpg.mu:50) */
+/** The client has finalised or disconnected. (spec/groups/cpg.mu:51) */
 export type CpgFinalize = Rec & { readonly kind: 'CpgFinalize'; readonly client: number }
 
-/** To a client: the result of its last request. (spec/groups/cpg.mu:53) */
+/** To a client: the result of its last request. (spec/groups/cpg.mu:54) */
 export type CpgAnswer = Rec & { readonly kind: 'CpgAnswer'; readonly client: number; readonly result: CpgResult }
 
-/** To members: a message, in parts to be put together. (spec/groups/cpg.mu:55) */
+/** To members: a message, in parts to be put together. (spec/groups/cpg.mu:56) */
 export type CpgDeliver = Rec & {
   readonly kind: 'CpgDeliver'
   readonly clients: SortedSet<number>
@@ -150,7 +150,7 @@ export type CpgDeliver = Rec & {
 
 /**
  * To members: the new membership of the group, and the processes that left and joined.
- * (spec/groups/cpg.mu:57)
+ * (spec/groups/cpg.mu:58)
  */
 export type CpgConfchg = Rec & {
   readonly kind: 'CpgConfchg'
@@ -161,7 +161,7 @@ export type CpgConfchg = Rec & {
   readonly joined: SortedSet<Change>
 }
 
-/** To members: the ring, once groups are synchronised on it. (spec/groups/cpg.mu:59) */
+/** To members: the ring, once groups are synchronised on it. (spec/groups/cpg.mu:60) */
 export type CpgTotemConfchg = Rec & {
   readonly kind: 'CpgTotemConfchg'
   readonly clients: SortedSet<number>
@@ -169,21 +169,21 @@ export type CpgTotemConfchg = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** A process of a group, by its node and its number there. (spec/groups/cpg.mu:62) */
+/** A process of a group, by its node and its number there. (spec/groups/cpg.mu:63) */
 export type Process = Rec & { readonly group: string; readonly node: NodeId; readonly pid: number }
 
 /**
  * The state of a client's membership. `Closed` means that the client has disconnected and its leave is in flight.
- * (spec/groups/cpg.mu:65)
+ * (spec/groups/cpg.mu:66)
  */
 export type Membership = 'Joining' | 'Joined' | 'Leaving' | 'Closed'
 
-/** spec/groups/cpg.mu:66 */
+/** spec/groups/cpg.mu:67 */
 export type Client = Rec & { readonly group: string; readonly pid: number; readonly membership: Membership }
 
 /**
  * A message being reassembled: its parts so far, their size, and the clients that were members at its first fragment.
- * (spec/groups/cpg.mu:69)
+ * (spec/groups/cpg.mu:70)
  */
 export type Fragments = Rec & {
   readonly parts: List<string>
@@ -399,7 +399,7 @@ export const overhead: number = 200
 /** The number of requests that may wait for the end of a synchronisation. A leave is queued even beyond it. */
 export const mostHeld: number = 1000
 
-/** spec/groups/cpg.mu:80 */
+/** spec/groups/cpg.mu:81 */
 export function inGroup(all: SortedSet<Process>, group: string): SortedSet<Process> {
   return only(all, p => p.group === group)
 }
@@ -495,7 +495,7 @@ function react(name: string): Reaction<CpgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/cpg.mu:111 */
+/** spec/groups/cpg.mu:112 */
 function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   const { state } = x
   const result = admission(x, client, group, pid)
@@ -505,7 +505,7 @@ function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   sendOrHold(x, ProcJoin$({ kind: 'ProcJoin', group, pid }))
 }
 
-/** spec/groups/cpg.mu:133 */
+/** spec/groups/cpg.mu:134 */
 function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -514,7 +514,7 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
       if (x.asked(25, mine.membership === 'Joined')) {
         state.clients = x.wrote(
           26,
-          put(state.clients, client, alter(valueAt(state.clients, client, '136:9'), { membership: 'Leaving' })),
+          put(state.clients, client, alter(valueAt(state.clients, client, '137:9'), { membership: 'Leaving' })),
         )
         sendOrHold(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ByLeave' }))
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'Ok' }))
@@ -529,11 +529,11 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
       x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'NotExist' }))
       break matched
     }
-    unmatched('134:5')
+    unmatched('135:5')
   }
 }
 
-/** spec/groups/cpg.mu:145 */
+/** spec/groups/cpg.mu:146 */
 function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -543,7 +543,7 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
         const result: CpgResult = (bytes > largest ? 'TooBig' : capacity(x, bytes)) as CpgResult
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
         if (!x.asked(28, result === 'Ok')) return x.refuse(28) // the message is too large, or the send queue is full
-        state.owed = x.wrote(29, int(int(state.owed + bytes, '151:17') + overhead, '151:17'))
+        state.owed = x.wrote(29, int(int(state.owed + bytes, '152:17') + overhead, '152:17'))
         sendOrHold(x, GroupMcast$({ kind: 'GroupMcast', group: mine.group, pid: mine.pid, body: body2, size: bytes }))
         break matched
       }
@@ -555,23 +555,23 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
   }
 }
 
-/** spec/groups/cpg.mu:158 */
+/** spec/groups/cpg.mu:159 */
 function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFragments): void {
   const { state } = x
   const mine = get(state.clients, client)
   matched: {
     if (mine !== null) {
       if (x.asked(30, among<Membership>(mine.membership, 'Joining', 'Joined'))) {
-        const whole = sum(all.items.map(one => one.size), '161:21')
+        const whole = sum(all.items.map(one => one.size), '162:21')
         const fits = size(all) > 1 && whole <= largestWhole && all.items.every(one2 => one2.size <= largest)
         const result: CpgResult = (fits ? capacity(x, whole) : 'TooBig') as CpgResult
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
         if (!x.asked(31, result === 'Ok')) return x.refuse(31) // the message is too large, or the send queue is full
-        state.owed = x.wrote(32, int(int(state.owed + whole, '166:17') + int(size(all) * overhead, '166:32'), '166:17'))
+        state.owed = x.wrote(32, int(int(state.owed + whole, '167:17') + int(size(all) * overhead, '167:32'), '167:17'))
         for (const i of indices(all).items) {
           const place: FragmentPlace = (i === 0
             ? 'FirstFragment'
-            : int(i + 1, '168:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
+            : int(i + 1, '169:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
           sendOrHold(
             x,
             GroupFragmentOf$({
@@ -580,8 +580,8 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
               group: mine.group,
               pid: mine.pid,
               place,
-              body: itemAt(all, i, '169:74').body,
-              size: itemAt(all, i, '169:87').size,
+              body: itemAt(all, i, '170:74').body,
+              size: itemAt(all, i, '170:87').size,
             }),
           )
         }
@@ -595,7 +595,7 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
   }
 }
 
-/** spec/groups/cpg.mu:181 */
+/** spec/groups/cpg.mu:182 */
 function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   const { state } = x
   if (!x.asked(33, get(state.clients, client) !== null)) return x.refuse(33) // it was in no group
@@ -606,12 +606,12 @@ function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
     }
     state.clients = x.wrote(
       35,
-      put(state.clients, client, alter(valueAt(state.clients, client, '186:5'), { membership: 'Closed' })),
+      put(state.clients, client, alter(valueAt(state.clients, client, '187:5'), { membership: 'Closed' })),
     )
   } else {}
 }
 
-/** spec/groups/cpg.mu:219 */
+/** spec/groups/cpg.mu:220 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -630,7 +630,7 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   } else if (payload.kind === 'GroupMcast') {
     const { group: group3, pid: pid3, body: body2, size: bytes } = payload
     if (x.asked(38, peer === self)) {
-      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '228:42') - overhead, '228:42')))
+      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '229:42') - overhead, '229:42')))
     }
     deliver(x, group3, peer, pid3, List.of<string>(body2), listeners(x, group3))
   } else if (payload.kind === 'GroupFragment') {
@@ -644,14 +644,14 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/groups/cpg.mu:306 */
+/** spec/groups/cpg.mu:307 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
   if (!x.asked(40, config.enabled)) return x.refuse(40) // there are no process groups here
   state.along = x.wrote(41, intersect(state.along, came))
 }
 
-/** spec/groups/cpg.mu:311 */
+/** spec/groups/cpg.mu:312 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   if (!x.asked(42, config.enabled)) return x.refuse(42) // there are no process groups here
@@ -663,7 +663,7 @@ function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void
 
 /**
  * Multicasts the nodes that this node lost, for the others' logs, and then its own processes.
- * (spec/groups/cpg.mu:320)
+ * (spec/groups/cpg.mu:321)
  */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
@@ -682,7 +682,7 @@ function onTurn(x: CpgWork, { service }: Turn): void {
 
 /**
  * Removes the processes of lost nodes, adds those that members listed, and removes remote ones that no member listed.
- * (spec/groups/cpg.mu:328)
+ * (spec/groups/cpg.mu:329)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
@@ -717,7 +717,7 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   }
 }
 
-/** spec/groups/cpg.mu:351 */
+/** spec/groups/cpg.mu:352 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
   if (!x.asked(56, config.enabled)) return x.refuse(56) // there are no process groups here
@@ -728,7 +728,7 @@ function onSyncDone(x: CpgWork): void {
   state.held = x.wrote(58, List.of<Payload>())
 }
 
-/** Multicasts a message, or holds it until the groups are synchronised on this ring. (spec/groups/cpg.mu:190) */
+/** Multicasts a message, or holds it until the groups are synchronised on this ring. (spec/groups/cpg.mu:191) */
 function sendOrHold(x: CpgWork, payload: Payload): void {
   const { state } = x
   if (x.asked(0, state.synchronised)) {
@@ -740,7 +740,7 @@ function sendOrHold(x: CpgWork, payload: Payload): void {
 
 /**
  * Reports a membership change to the local members. Local clients in `joined` become members here.
- * (spec/groups/cpg.mu:205)
+ * (spec/groups/cpg.mu:206)
  */
 function reportChange(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
@@ -753,7 +753,7 @@ function reportChange(x: CpgWork, group: string, left: SortedSet<Change>, joined
   for (const c2 of fresh2.items) {
     state.clients = x.wrote(
       2,
-      put(state.clients, c2, alter(valueAt(state.clients, c2, '208:22'), { membership: 'Joined' })),
+      put(state.clients, c2, alter(valueAt(state.clients, c2, '209:22'), { membership: 'Joined' })),
     )
   }
   const recipients = listeners(x, group)
@@ -768,7 +768,7 @@ function reportChange(x: CpgWork, group: string, left: SortedSet<Change>, joined
   }
 }
 
-/** spec/groups/cpg.mu:241 */
+/** spec/groups/cpg.mu:242 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
@@ -782,7 +782,7 @@ function enter(x: CpgWork, who: Process): void {
   )
 }
 
-/** spec/groups/cpg.mu:248 */
+/** spec/groups/cpg.mu:249 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -797,7 +797,7 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Removes processes, and notifies each affected group once. (spec/groups/cpg.mu:259) */
+/** Removes processes, and notifies each affected group once. (spec/groups/cpg.mu:260) */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
@@ -817,7 +817,7 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
 
 /**
  * Delivers a message to the local members, provided that the sender's node has a member in the group.
- * (spec/groups/cpg.mu:275)
+ * (spec/groups/cpg.mu:276)
  */
 function deliver(
   x: CpgWork,
@@ -836,12 +836,12 @@ function deliver(
 
 /**
  * Reassembles a message. A client that joined after the first fragment does not receive it.
- * (spec/groups/cpg.mu:282)
+ * (spec/groups/cpg.mu:283)
  */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
   const { self, state } = x
   if (x.asked(14, who.node === self)) {
-    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '283:42') - overhead, '283:42')))
+    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '284:42') - overhead, '284:42')))
   }
   if (!x.asked(16, has(state.processes, who))) return // the sender is not in the group
   if (x.asked(17, place === 'FirstFragment')) {
@@ -856,7 +856,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
     } else {
       const now = Fragments$({
         parts: append(before2.parts, body2),
-        bytes: int(before2.bytes + bytes, '291:73'),
+        bytes: int(before2.bytes + bytes, '292:73'),
         clients: before2.clients,
       })
       state.fragments = x.wrote(19, dropKeys(state.fragments, setOf<Process>([who])))
@@ -870,7 +870,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
   }
 }
 
-/** spec/groups/cpg.mu:119 */
+/** spec/groups/cpg.mu:120 */
 function admission({ config, state }: CpgReading, client: number, group: string, pid: number): CpgResult {
   if (!config.enabled) {
     return 'NotSupported'
@@ -891,13 +891,13 @@ function admission({ config, state }: CpgReading, client: number, group: string,
   return mine.membership === 'Leaving' ? 'Busy' : 'Exist'
 }
 
-/** spec/groups/cpg.mu:176 */
+/** spec/groups/cpg.mu:177 */
 function capacity({ config, state }: CpgReading, bytes: number): CpgResult {
-  const full = state.owed > 0 && int(int(state.owed + bytes, '177:29') + overhead, '177:29') > config.underWay
+  const full = state.owed > 0 && int(int(state.owed + bytes, '178:29') + overhead, '178:29') > config.underWay
   return full || size(state.held) >= mostHeld ? 'TryAgain' : 'Ok'
 }
 
-/** The local clients that receive the events of a group. (spec/groups/cpg.mu:197) */
+/** The local clients that receive the events of a group. (spec/groups/cpg.mu:198) */
 function listeners({ state }: CpgReading, group: string): SortedSet<number> {
   return setOf<number>(
     pairs(state.clients).filter(
@@ -908,17 +908,17 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
 
 /**
  * Whether a client is the lowest of its group on this node. Loops use this to visit each group once.
- * (spec/groups/cpg.mu:201)
+ * (spec/groups/cpg.mu:202)
  */
 function isFirstOfGroup({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
       setOf<number>(
-        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '202:64').group).map(
+        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '203:64').group).map(
           ([c, one]) => c
         ),
       ),
-      '202:15',
+      '203:15',
     )
 }
 
@@ -935,65 +935,65 @@ const settings: Settings<CpgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 191, column: 8, text: 'synchronised' },
-  /* 1 */ { kind: 'assign', file, line: 191, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 208, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
-  /* 3 */ { kind: 'if', file, line: 210, column: 8, text: 'recipients != {}' },
-  /* 4 */ { kind: 'if', file, line: 214, column: 8, text: 'fresh != {}' },
-  /* 5 */ { kind: 'when', file, line: 242, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 6 */ { kind: 'when', file, line: 243, column: 10, text: 'who not in processes', reason: 'it is there already' },
-  /* 7 */ { kind: 'assign', file, line: 244, column: 5, text: 'processes := processes + { who }', field: 'processes' },
-  /* 8 */ { kind: 'assign', file, line: 255, column: 5, text: 'clients := clients - gone', field: 'clients' },
-  /* 9 */ { kind: 'assign', file, line: 261, column: 5, text: 'processes := processes - known', field: 'processes' },
-  /* 10 */ { kind: 'assign', file, line: 262, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
-  /* 11 */ { kind: 'if', file, line: 264, column: 10, text: 'isFirstOfGroup(c) and inGroup(known, one.group) != {}' },
-  /* 12 */ { kind: 'when', file, line: 276, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
-  /* 13 */ { kind: 'when', file, line: 277, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'the sender\'s node has no member in the group' },
-  /* 14 */ { kind: 'if', file, line: 283, column: 8, text: 'who.node == self' },
-  /* 15 */ { kind: 'assign', file, line: 283, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 16 */ { kind: 'when', file, line: 284, column: 10, text: 'who in processes', reason: 'the sender is not in the group' },
-  /* 17 */ { kind: 'if', file, line: 285, column: 8, text: 'place == FirstFragment' },
-  /* 18 */ { kind: 'assign', file, line: 286, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
-  /* 19 */ { kind: 'assign', file, line: 292, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
-  /* 20 */ { kind: 'when', file, line: 293, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
-  /* 21 */ { kind: 'if', file, line: 294, column: 14, text: 'place == LastFragment' },
-  /* 22 */ { kind: 'assign', file, line: 297, column: 13, text: 'fragments[who] := now', field: 'fragments' },
-  /* 23 */ { kind: 'when', file, line: 114, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 24 */ { kind: 'assign', file, line: 115, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
-  /* 25 */ { kind: 'where', file, line: 135, column: 24, text: 'mine.membership == Joined' },
-  /* 26 */ { kind: 'assign', file, line: 136, column: 9, text: 'clients[client].membership := Leaving', field: 'clients' },
-  /* 27 */ { kind: 'where', file, line: 147, column: 24, text: 'mine.membership in { Joining, Joined }' },
-  /* 28 */ { kind: 'when', file, line: 150, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
-  /* 29 */ { kind: 'assign', file, line: 151, column: 9, text: 'owed := owed + bytes + overhead', field: 'owed' },
-  /* 30 */ { kind: 'where', file, line: 160, column: 24, text: 'mine.membership in { Joining, Joined }' },
-  /* 31 */ { kind: 'when', file, line: 165, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
-  /* 32 */ { kind: 'assign', file, line: 166, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
-  /* 33 */ { kind: 'when', file, line: 182, column: 10, text: 'get(clients, client) is Some(mine)', reason: 'it was in no group' },
-  /* 34 */ { kind: 'if', file, line: 183, column: 8, text: 'mine.membership != Leaving' },
-  /* 35 */ { kind: 'assign', file, line: 186, column: 5, text: 'clients[client].membership := Closed', field: 'clients' },
-  /* 36 */ { kind: 'when', file, line: 224, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 37 */ { kind: 'assign', file, line: 225, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
-  /* 38 */ { kind: 'if', file, line: 228, column: 12, text: 'peer == self' },
-  /* 39 */ { kind: 'assign', file, line: 228, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 40 */ { kind: 'when', file, line: 307, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 41 */ { kind: 'assign', file, line: 308, column: 5, text: 'along := along & came', field: 'along' },
-  /* 42 */ { kind: 'when', file, line: 312, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 43 */ { kind: 'assign', file, line: 313, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 44 */ { kind: 'assign', file, line: 314, column: 5, text: 'members := all', field: 'members' },
-  /* 45 */ { kind: 'assign', file, line: 315, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 46 */ { kind: 'assign', file, line: 316, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 47 */ { kind: 'when', file, line: 321, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
-  /* 48 */ { kind: 'if', file, line: 324, column: 8, text: 'own != {}' },
-  /* 49 */ { kind: 'when', file, line: 329, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
-  /* 50 */ { kind: 'assign', file, line: 331, column: 5, text: 'settled := members', field: 'settled' },
-  /* 51 */ { kind: 'assign', file, line: 332, column: 5, text: 'along := members', field: 'along' },
-  /* 52 */ { kind: 'assign', file, line: 335, column: 5, text: 'processes := processes + added', field: 'processes' },
-  /* 53 */ { kind: 'if', file, line: 337, column: 10, text: 'isFirstOfGroup(c) and inGroup(added, one.group) != {}' },
-  /* 54 */ { kind: 'assign', file, line: 346, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 55 */ { kind: 'if', file, line: 348, column: 8, text: 'all != {}' },
-  /* 56 */ { kind: 'when', file, line: 352, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 57 */ { kind: 'assign', file, line: 353, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 58 */ { kind: 'assign', file, line: 355, column: 5, text: 'held := []', field: 'held' },
+  /* 0 */ { kind: 'if', file, line: 192, column: 8, text: 'synchronised' },
+  /* 1 */ { kind: 'assign', file, line: 192, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 209, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
+  /* 3 */ { kind: 'if', file, line: 211, column: 8, text: 'recipients != {}' },
+  /* 4 */ { kind: 'if', file, line: 215, column: 8, text: 'fresh != {}' },
+  /* 5 */ { kind: 'when', file, line: 243, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 6 */ { kind: 'when', file, line: 244, column: 10, text: 'who not in processes', reason: 'it is there already' },
+  /* 7 */ { kind: 'assign', file, line: 245, column: 5, text: 'processes := processes + { who }', field: 'processes' },
+  /* 8 */ { kind: 'assign', file, line: 256, column: 5, text: 'clients := clients - gone', field: 'clients' },
+  /* 9 */ { kind: 'assign', file, line: 262, column: 5, text: 'processes := processes - known', field: 'processes' },
+  /* 10 */ { kind: 'assign', file, line: 263, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
+  /* 11 */ { kind: 'if', file, line: 265, column: 10, text: 'isFirstOfGroup(c) and inGroup(known, one.group) != {}' },
+  /* 12 */ { kind: 'when', file, line: 277, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
+  /* 13 */ { kind: 'when', file, line: 278, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'the sender\'s node has no member in the group' },
+  /* 14 */ { kind: 'if', file, line: 284, column: 8, text: 'who.node == self' },
+  /* 15 */ { kind: 'assign', file, line: 284, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 16 */ { kind: 'when', file, line: 285, column: 10, text: 'who in processes', reason: 'the sender is not in the group' },
+  /* 17 */ { kind: 'if', file, line: 286, column: 8, text: 'place == FirstFragment' },
+  /* 18 */ { kind: 'assign', file, line: 287, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
+  /* 19 */ { kind: 'assign', file, line: 293, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
+  /* 20 */ { kind: 'when', file, line: 294, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
+  /* 21 */ { kind: 'if', file, line: 295, column: 14, text: 'place == LastFragment' },
+  /* 22 */ { kind: 'assign', file, line: 298, column: 13, text: 'fragments[who] := now', field: 'fragments' },
+  /* 23 */ { kind: 'when', file, line: 115, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 24 */ { kind: 'assign', file, line: 116, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
+  /* 25 */ { kind: 'where', file, line: 136, column: 24, text: 'mine.membership == Joined' },
+  /* 26 */ { kind: 'assign', file, line: 137, column: 9, text: 'clients[client].membership := Leaving', field: 'clients' },
+  /* 27 */ { kind: 'where', file, line: 148, column: 24, text: 'mine.membership in { Joining, Joined }' },
+  /* 28 */ { kind: 'when', file, line: 151, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 29 */ { kind: 'assign', file, line: 152, column: 9, text: 'owed := owed + bytes + overhead', field: 'owed' },
+  /* 30 */ { kind: 'where', file, line: 161, column: 24, text: 'mine.membership in { Joining, Joined }' },
+  /* 31 */ { kind: 'when', file, line: 166, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 32 */ { kind: 'assign', file, line: 167, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
+  /* 33 */ { kind: 'when', file, line: 183, column: 10, text: 'get(clients, client) is Some(mine)', reason: 'it was in no group' },
+  /* 34 */ { kind: 'if', file, line: 184, column: 8, text: 'mine.membership != Leaving' },
+  /* 35 */ { kind: 'assign', file, line: 187, column: 5, text: 'clients[client].membership := Closed', field: 'clients' },
+  /* 36 */ { kind: 'when', file, line: 225, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 37 */ { kind: 'assign', file, line: 226, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
+  /* 38 */ { kind: 'if', file, line: 229, column: 12, text: 'peer == self' },
+  /* 39 */ { kind: 'assign', file, line: 229, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 40 */ { kind: 'when', file, line: 308, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 41 */ { kind: 'assign', file, line: 309, column: 5, text: 'along := along & came', field: 'along' },
+  /* 42 */ { kind: 'when', file, line: 313, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 43 */ { kind: 'assign', file, line: 314, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 44 */ { kind: 'assign', file, line: 315, column: 5, text: 'members := all', field: 'members' },
+  /* 45 */ { kind: 'assign', file, line: 316, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 46 */ { kind: 'assign', file, line: 317, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 47 */ { kind: 'when', file, line: 322, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
+  /* 48 */ { kind: 'if', file, line: 325, column: 8, text: 'own != {}' },
+  /* 49 */ { kind: 'when', file, line: 330, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
+  /* 50 */ { kind: 'assign', file, line: 332, column: 5, text: 'settled := members', field: 'settled' },
+  /* 51 */ { kind: 'assign', file, line: 333, column: 5, text: 'along := members', field: 'along' },
+  /* 52 */ { kind: 'assign', file, line: 336, column: 5, text: 'processes := processes + added', field: 'processes' },
+  /* 53 */ { kind: 'if', file, line: 338, column: 10, text: 'isFirstOfGroup(c) and inGroup(added, one.group) != {}' },
+  /* 54 */ { kind: 'assign', file, line: 347, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 55 */ { kind: 'if', file, line: 349, column: 8, text: 'all != {}' },
+  /* 56 */ { kind: 'when', file, line: 353, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 57 */ { kind: 'assign', file, line: 354, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 58 */ { kind: 'assign', file, line: 356, column: 5, text: 'held := []', field: 'held' },
 ]
 
 const rules: Rules<CpgConfig, CpgState> = {
@@ -1015,7 +1015,7 @@ const rules: Rules<CpgConfig, CpgState> = {
   draft: (before, write) => produce<CpgState, Open<CpgState>>(before, write),
 }
 
-/** spec/groups/cpg.mu:82 */
+/** spec/groups/cpg.mu:83 */
 export const Cpg: Machine<CpgConfig, CpgState, {
   hears: CpgJoin
     | CpgLeave
@@ -1034,7 +1034,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'groups/cpg',
-  hash: 'cdb5b273d09f7c9d908b0554d9e19bed348fbbee330165d996374576a92ff4f3',
+  hash: 'd5262704316f4e69367b550edf1612549c74dd2c324f5b1028fdf7d91dbc53de',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1087,7 +1087,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: '53e47c1f5d33c59e59a76d45cea12aea5fcf04671b9862072c1dce932691abc5',
+  hash: '80859959155fd4e5347ec75382b4c693da794dc7707f126d28253e82a3f3c456',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

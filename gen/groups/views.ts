@@ -723,7 +723,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: '696f8fae1f271bf78eb04b9b47db20ffa9ab94feedc0bd6c76bb2415fd9e51b7',
+  hash: '5af7b418f1f1fe119cd6a62a1bd0d78f32e2d5636951c9335469479ef8279c5b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,3 +1,16 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../totem/evs.ts'
+export { type Cause, CauseShape } from '../totem/evs/messages.ts'
+export { type CommitToken, CommitTokenShape } from '../totem/evs/messages.ts'
+export { type Entry, EntryShape } from '../totem/evs/messages.ts'
+export { type GatherEntered, GatherEnteredShape } from '../totem/evs/messages.ts'
+export { type HoldCancel, HoldCancelShape } from '../totem/evs/messages.ts'
+export { type Join, JoinShape } from '../totem/evs/messages.ts'
+export { type Mcast, McastShape } from '../totem/evs/messages.ts'
+export { type MergeDetect, MergeDetectShape } from '../totem/evs/messages.ts'
+export { type Missing, MissingShape } from '../totem/evs/messages.ts'
+export { type Saved, SavedShape } from '../totem/evs/messages.ts'
+export { type Sequenced, SequencedShape } from '../totem/evs/messages.ts'
+export { type Token, TokenShape } from '../totem/evs/messages.ts'
+export { ringSuccessor as after } from '../totem/evs/messages.ts'

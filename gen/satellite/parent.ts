@@ -2896,7 +2896,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: '85f66103e3b2329848a0f87c5597813c33185622e8f8c7e7fa0011c16df34dac',
+  hash: '84a87abb4a524e4d15811db60ff7b97807d0f7a5855f834e400920db6f0d843f',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -1100,7 +1100,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: '22be0801084ac467c52d37cb68274613b841601c2cdb33235d7acf2fe469b540',
+  hash: '28803d5e1fb495a00a76605b3c809dc5e2f98e5c94890f413d6f768599ba02e5',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

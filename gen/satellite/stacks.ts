@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '5b275250f89769f778907d4fc6035a06babbc755d1ea434152103aad28a458b3',
+  hash: 'ff398ce66da86ca7d79a2c4dd45a504df9f94c39fae306572d2e6111bb0293c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -329,7 +329,7 @@ export function admits(window: Window, width: number, counter: number): boolean 
  * Records an admitted counter. Counters that have left the window are pruned only when `missing` has reached `width` entries, so the
  * list stays shorter than twice `width`. (spec/totem/envelope.mu:68)
  */
-export function after(window: Window, width: number, counter: number): Window {
+export function withCounter(window: Window, width: number, counter: number): Window {
   const missing = window.missing
   if (counter < window.highest) {
     return alter(window, { missing: new List<number>(missing.items.filter(n => n !== counter)) })
@@ -485,7 +485,7 @@ function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
   } else {
     const { peer, answer } = purpose
     state.challenges = x.wrote(16, put(state.challenges, peer, value))
-    greet(x, peer, answer, true)
+    sendHello(x, peer, answer, true)
   }
 }
 
@@ -502,7 +502,7 @@ function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   if (!x.asked(19, size(state.keys) !== 0)) return x.refuse(19) // there is no key to seal with
   const theirs = get(state.proved, peer)
   if (theirs === null) {
-    knock(x, peer)
+    sendChallenge(x, peer)
   } else {
     const counter = int(valueAt(state.sent, peer, '173:23') + 1, '173:23')
     state.sent = x.wrote(20, put(state.sent, peer, counter))
@@ -532,7 +532,7 @@ function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived):
       if (content.kind === 'Hello') {
         const { receiver, session: theirs, challenge, answer } = content
         if (x.asked(23, receiver === self)) {
-          acquaint(x, sender, theirs, challenge, answer)
+          receiveHello(x, sender, theirs, challenge, answer)
           x.emit(Dropped$({ kind: 'Dropped', reason: 'Greeting' }))
           break matched
         }
@@ -559,7 +559,7 @@ function onArrivedInStarting(x: SessionsWork): void {
  * Sends a `Hello` with an answer, a challenge (if `asks`) or both. The same challenge is repeated until it is answered.
  * (spec/totem/envelope.mu:132)
  */
-function greet(x: SessionsWork, peer: NodeId, answer: string | null, asks: boolean): void {
+function sendHello(x: SessionsWork, peer: NodeId, answer: string | null, asks: boolean): void {
   const { state } = x
   if (!x.asked(0, first(state.keys) !== null)) return // there is no key to greet with
   const key = first(state.keys)
@@ -577,15 +577,15 @@ function greet(x: SessionsWork, peer: NodeId, answer: string | null, asks: boole
  * Sends an unsolicited challenge. The rate limit keeps forged datagrams from causing a flood of them.
  * (spec/totem/envelope.mu:143)
  */
-function knock(x: SessionsWork, peer: NodeId): void {
+function sendChallenge(x: SessionsWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(2, !has(state.armed, patience(peer)))) return // the peer was challenged too recently
   x.arm(patience(peer), config.patience)
-  greet(x, peer, null, true)
+  sendHello(x, peer, null, true)
 }
 
 /** spec/totem/envelope.mu:150 */
-function acquaint(
+function receiveHello(
   x: SessionsWork,
   peer: NodeId,
   theirs: string,
@@ -603,7 +603,7 @@ function acquaint(
     }
   }
   if (x.asked(9, challenge !== null)) {
-    greet(x, peer, challenge, get(state.proved, peer) !== theirs)
+    sendHello(x, peer, challenge, get(state.proved, peer) !== theirs)
   }
 }
 
@@ -612,7 +612,7 @@ function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): 
   const { self, state } = x
   const theirs = get(state.proved, peer)
   if (theirs === null) {
-    knock(x, peer)
+    sendChallenge(x, peer)
     x.emit(Dropped$({ kind: 'Dropped', reason: 'NotOfASession' }))
   } else {
     matched: {
@@ -630,7 +630,7 @@ function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): 
         }
       }
       {
-        knock(x, peer)
+        sendChallenge(x, peer)
         x.emit(Dropped$({ kind: 'Dropped', reason: 'NotAuthentic' }))
         break matched
       }
@@ -644,7 +644,7 @@ function takeOfSessions(x: SessionsWork, of2: Sealed): void {
   const window = valueAt(state.windows, of2.sender, '224:18')
   if (x.asked(11, admits(window, config.width, of2.counter))) {
     const key = of2.sender
-    state.windows = x.wrote(12, put(state.windows, key, after(window, config.width, of2.counter)))
+    state.windows = x.wrote(12, put(state.windows, key, withCounter(window, config.width, of2.counter)))
     x.emit(Admitted$({ kind: 'Admitted', of: of2 }))
   } else {
     x.emit(Dropped$({ kind: 'Dropped', reason: 'SentAgain' }))
@@ -685,7 +685,7 @@ const sites: readonly Site[] = [
   /* 9 */ { kind: 'if', file, line: 162, column: 8, text: 'challenge is Some(_)' },
   /* 10 */ { kind: 'where', file, line: 207, column: 26, text: 'of.key == key and of.sender == peer and of.receiver == self and of.sending == theirs and of.receiving == session' },
   /* 11 */ { kind: 'if', file, line: 225, column: 8, text: 'admits(window, config.width, of.counter)' },
-  /* 12 */ { kind: 'assign', file, line: 226, column: 7, text: 'windows[of.sender] := after(window, config.width, of.counter)', field: 'windows' },
+  /* 12 */ { kind: 'assign', file, line: 226, column: 7, text: 'windows[of.sender] := withCounter(window, config.width, of.counter)', field: 'windows' },
   /* 13 */ { kind: 'when', file, line: 111, column: 10, text: 'purpose is Session', reason: 'no challenge is drawn before the session' },
   /* 14 */ { kind: 'assign', file, line: 112, column: 5, text: 'become Running', field: 'phase' },
   /* 15 */ { kind: 'assign', file, line: 113, column: 5, text: 'session := value', field: 'session' },
@@ -742,7 +742,7 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   kind: 'machine',
   name: 'Sessions',
   module: 'totem/envelope',
-  hash: 'd66a749440876afa430f8a8eb9ef5d245f25bf36d0593bade3b683939f1fd722',
+  hash: '8ab8ec82b30c9606b18398b799a1e354b9a92264a4bb80e9d01c60e3cde6911d',
   config: settings.fields,
   phases: ['Starting', 'Running'],
   state: rules.state,

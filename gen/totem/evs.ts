@@ -10,7 +10,6 @@ import {
   drop,
   emptyMap,
   emptySet,
-  first,
   get,
   has,
   includes,
@@ -38,9 +37,33 @@ import {
   ignoring,
   takeStep,
 } from '../../src/core/reduce.ts'
-import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Cause,
+  type CommitToken,
+  CommitTokenShape,
+  type Entry,
+  EntryShape,
+  type GatherEntered,
+  GatherEnteredShape,
+  type HoldCancel,
+  HoldCancelShape,
+  type Join,
+  JoinShape,
+  type Mcast,
+  McastShape,
+  type MergeDetect,
+  MergeDetectShape,
+  type Missing,
+  type Saved,
+  SavedShape,
+  type Sequenced,
+  SequencedShape,
+  type Token,
+  TokenShape,
+  ringSuccessor,
+} from '../totem/evs/messages.ts'
 import {
   type Body,
   BodyShape,
@@ -112,242 +135,6 @@ import {
 const file = 'spec/totem/evs.mu'
 const { div, int, itemAt, max, maxOf, min, mod, range, round, valueAt, within } = partialOps(file)
 
-/** The reason for entering Gather, in the order of corosync's numbers. (spec/totem/evs.mu:47) */
-export type Cause =
-  | 'ConsensusTimeout'
-  | 'TokenLostInOperational'
-  | 'TokenLostInGather'
-  | 'TokenLostInCommit'
-  | 'TokenLostInRecovery'
-  | 'FailedToReceive'
-  | 'ForeignInOperational'
-  | 'ForeignInGather'
-  | 'MergeInOperational'
-  | 'MergeInGather'
-  | 'MergeDuringJoin'
-  | 'JoinInOperational'
-  | 'JoinInCommit'
-  | 'JoinInRecovery'
-  | 'InterfaceUp'
-
-/** A retransmission request for one multicast. (spec/totem/evs.mu:65) */
-export type Missing = Rec & { readonly ring: Ring; readonly seq: number }
-
-/**
- * One member's entry in the commit token: its old ring, its aru and last delivered message there, and whether it has received all of
- * that ring's messages. (spec/totem/evs.mu:68)
- */
-export type Entry = Rec & {
-  readonly oldRing: Ring
-  readonly aru: number
-  readonly delivered: number
-  readonly received: boolean
-}
-
-/**
- * The regular token. `seq` is the highest sequence number assigned. `aru` starts at -1, below every sequence number, and `aruBy` is
- * the member that set it below `seq`. `missing` lists the retransmission requests. `fcc` (flow control count) counts the messages
- * sent in the last rotation, and `backlog` those still queued. `moreOld` is corosync's `retrans_flg`: a member still has messages of
- * an old ring to retransmit. (spec/totem/evs.mu:74)
- */
-export type Token = Rec & {
-  readonly kind: 'Token'
-  readonly ring: Ring
-  readonly seq: number
-  readonly hop: number
-  readonly aru: number
-  readonly aruBy: NodeId | null
-  readonly missing: List<Missing>
-  readonly fcc: number
-  readonly backlog: number
-  readonly moreOld: boolean
-}
-
-/** A numbered message. A retransmission is identical to the original. (spec/totem/evs.mu:86) */
-export type Mcast = Rec & { readonly kind: 'Mcast'; readonly of: Mcasted }
-
-/**
- * A proposed membership: the nodes that the sender knows (`proc`), and those among them that it considers failed.
- * (spec/totem/evs.mu:88)
- */
-export type Join = Rec & {
-  readonly kind: 'Join'
-  readonly proc: SortedSet<NodeId>
-  readonly failed: SortedSet<NodeId>
-  readonly ringSeq: number
-  readonly leaving: boolean
-}
-
-/**
- * Travels twice around the new ring. `index` counts the members that have added their entry.
- * (spec/totem/evs.mu:90)
- */
-export type CommitToken = Rec & {
-  readonly kind: 'CommitToken'
-  readonly ring: Ring
-  readonly hop: number
-  readonly moreOld: boolean
-  readonly members: List<NodeId>
-  readonly entries: List<Entry>
-  readonly index: number
-}
-
-/** spec/totem/evs.mu:91 */
-export type MergeDetect = Rec & { readonly kind: 'MergeDetect'; readonly ring: Ring }
-
-/** spec/totem/evs.mu:92 */
-export type HoldCancel = Rec & { readonly kind: 'HoldCancel'; readonly ring: Ring }
-
-/**
- * The last token that this node forwarded, regular or commit, which it keeps for retransmission.
- * (spec/totem/evs.mu:95)
- */
-export type Saved =
-  | Rec & { readonly kind: 'Nothing' }
-  | Rec & { readonly kind: 'Ringing'; readonly token: Token }
-  | Rec & { readonly kind: 'Forming'; readonly token: CommitToken; readonly next: NodeId }
-
-/** Output: the node has entered Gather. corosync logs the same event. (spec/totem/evs.mu:98) */
-export type GatherEntered = Rec & { readonly kind: 'GatherEntered'; readonly cause: Cause }
-
-/**
- * Output: a message has received its sequence number. Monitors treat this as the send event.
- * (spec/totem/evs.mu:100)
- */
-export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly of: Mcasted }
-
-export const CauseShape: EnumShape = {
-  kind: 'enum',
-  name: 'Cause',
-  cases: [
-    { name: 'ConsensusTimeout', fields: [] },
-    { name: 'TokenLostInOperational', fields: [] },
-    { name: 'TokenLostInGather', fields: [] },
-    { name: 'TokenLostInCommit', fields: [] },
-    { name: 'TokenLostInRecovery', fields: [] },
-    { name: 'FailedToReceive', fields: [] },
-    { name: 'ForeignInOperational', fields: [] },
-    { name: 'ForeignInGather', fields: [] },
-    { name: 'MergeInOperational', fields: [] },
-    { name: 'MergeInGather', fields: [] },
-    { name: 'MergeDuringJoin', fields: [] },
-    { name: 'JoinInOperational', fields: [] },
-    { name: 'JoinInCommit', fields: [] },
-    { name: 'JoinInRecovery', fields: [] },
-    { name: 'InterfaceUp', fields: [] },
-  ],
-}
-
-export const MissingShape: RecordShape = {
-  kind: 'record',
-  name: 'Missing',
-  tag: false,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'seq', shape: { kind: 'int' } }],
-}
-
-export const EntryShape: RecordShape = {
-  kind: 'record',
-  name: 'Entry',
-  tag: false,
-  fields: [
-    { name: 'oldRing', shape: RingShape },
-    { name: 'aru', shape: { kind: 'int' } },
-    { name: 'delivered', shape: { kind: 'int' } },
-    { name: 'received', shape: { kind: 'bool' } },
-  ],
-}
-
-export const TokenShape: RecordShape = {
-  kind: 'record',
-  name: 'Token',
-  tag: true,
-  fields: [
-    { name: 'ring', shape: RingShape },
-    { name: 'seq', shape: { kind: 'int' } },
-    { name: 'hop', shape: { kind: 'int' } },
-    { name: 'aru', shape: { kind: 'int' } },
-    { name: 'aruBy', shape: { kind: 'option', of: { kind: 'node' } } },
-    { name: 'missing', shape: { kind: 'list', of: MissingShape } },
-    { name: 'fcc', shape: { kind: 'int' } },
-    { name: 'backlog', shape: { kind: 'int' } },
-    { name: 'moreOld', shape: { kind: 'bool' } },
-  ],
-}
-
-export const McastShape: RecordShape = {
-  kind: 'record',
-  name: 'Mcast',
-  tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
-}
-
-export const JoinShape: RecordShape = {
-  kind: 'record',
-  name: 'Join',
-  tag: true,
-  fields: [
-    { name: 'proc', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'failed', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'ringSeq', shape: { kind: 'int' } },
-    { name: 'leaving', shape: { kind: 'bool' } },
-  ],
-}
-
-export const CommitTokenShape: RecordShape = {
-  kind: 'record',
-  name: 'CommitToken',
-  tag: true,
-  fields: [
-    { name: 'ring', shape: RingShape },
-    { name: 'hop', shape: { kind: 'int' } },
-    { name: 'moreOld', shape: { kind: 'bool' } },
-    { name: 'members', shape: { kind: 'list', of: { kind: 'node' } } },
-    { name: 'entries', shape: { kind: 'list', of: EntryShape } },
-    { name: 'index', shape: { kind: 'int' } },
-  ],
-}
-
-export const MergeDetectShape: RecordShape = {
-  kind: 'record',
-  name: 'MergeDetect',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }],
-}
-
-export const HoldCancelShape: RecordShape = {
-  kind: 'record',
-  name: 'HoldCancel',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }],
-}
-
-export const SavedShape: EnumShape = {
-  kind: 'enum',
-  name: 'Saved',
-  cases: [
-    { name: 'Nothing', fields: [] },
-    { name: 'Ringing', fields: [{ name: 'token', shape: TokenShape }] },
-    {
-      name: 'Forming',
-      fields: [{ name: 'token', shape: CommitTokenShape }, { name: 'next', shape: { kind: 'node' } }],
-    },
-  ],
-}
-
-export const GatherEnteredShape: RecordShape = {
-  kind: 'record',
-  name: 'GatherEntered',
-  tag: true,
-  fields: [{ name: 'cause', shape: CauseShape }],
-}
-
-export const SequencedShape: RecordShape = {
-  kind: 'record',
-  name: 'Sequenced',
-  tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
-}
-
 const tokenLost$ = maker<Named>('kind')
 const resend$ = maker<Named>('kind')
 const holdToken$ = maker<Named>('kind')
@@ -373,11 +160,6 @@ const Forming$ = maker<Saved>('kind', 'token', 'next')
 const Old$ = maker<Body>('kind', 'of')
 const Moved$ = maker<Moved>('kind', 'ring', 'members')
 const Installed$ = maker<Installed>('kind', 'ring', 'members')
-
-/** Returns the member that follows `n` on the ring. (spec/totem/evs.mu:103) */
-export function after(ring: List<NodeId>, n: NodeId): NodeId {
-  return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '103:85')
-}
 
 export type EvsPhase = 'Gather' | 'Commit' | 'Recovery' | 'Operational'
 
@@ -732,23 +514,23 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
 
 /**
  * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
- * one. (spec/totem/evs.mu:231)
+ * one. (spec/totem/evs.mu:173)
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '232:34') }))
-  state.heardSeq = x.wrote(122, int(state.stored + 1, '233:17'))
+  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '174:34') }))
+  state.heardSeq = x.wrote(122, int(state.stored + 1, '175:23'))
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:239 */
+/** spec/totem/evs.mu:181 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
-  noteIdle(x, token.seq)
+  detectIdle(x, token.seq)
   if (!x.asked(123, same(token.ring, state.ring))) return x.refuse(123) // a token of another ring
   if (!x.asked(124, token.hop > state.myHop)) return x.refuse(124) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(125, int(token.seq - state.aru, '244:10') < 16384)) return x.refuse(125)
+  if (!x.asked(125, int(token.seq - state.aru, '186:10') < 16384)) return x.refuse(125)
   const before2 = state.lastAru
   state.lastAru = x.wrote(126, token.aru)
   if (x.asked(127, state.phase === 'Operational')) {
@@ -759,52 +541,52 @@ function onToken(x: EvsWork, token: Token): void {
     ? size(state.owed)
     : state.waiting ? size(state.urgent) : size(state.queue)
   let t: Token = token
-  let allowed: number = mayTransmit(x, token, queued)
+  let allowed: number = sendAllowance(x, token, queued)
   const requested = new List<number>(
-    token.missing.items.filter(m => same(m.ring, state.ring) && here(x, m.seq)).map(m => m.seq),
+    token.missing.items.filter(m => same(m.ring, state.ring) && hasMessage(x, m.seq)).map(m => m.seq),
   )
   const resent = take(requested, allowed)
   for (const seq of resent.items) {
-    sendAgain(x, seq)
+    retransmit(x, seq)
   }
-  allowed = int(allowed - size(resent), '260:16')
+  allowed = int(allowed - size(resent), '202:16')
   const others = new List<Missing>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
-  const asked = askFor(x, others, t.seq)
+  const asked = requestMissing(x, others, t.seq)
   t = alter(t, { missing: asked })
   if (x.asked(129, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
     state.held = x.wrote(130, false)
   }
   if (x.asked(
     131,
-    int(int(int(state.released + 16384, '266:8') - allowed, '266:8') - config.window, '266:8') < t.seq,
+    int(int(int(state.released + 16384, '208:8') - allowed, '208:8') - config.window, '208:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '268:17')
+  const total = int(size(resent) + sent, '210:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '270:12'),
-    fcc: Math.max(int(int(t.fcc + total, '271:16') - state.sentLast, '271:16'), 0),
-    backlog: Math.max(int(int(t.backlog + queued, '272:20') - state.waitedLast, '272:20'), 0),
+    seq: int(t.seq + sent, '212:12'),
+    fcc: Math.max(int(int(t.fcc + total, '213:16') - state.sentLast, '213:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '214:20') - state.waitedLast, '214:20'), 0),
   })
   state.sentLast = x.wrote(132, total)
   state.waitedLast = x.wrote(133, queued)
   if (x.asked(134, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '279:58') : 0)
+  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '221:62') : 0)
   if (x.asked(136, state.stuck > config.failToReceive && t.aruBy === self)) {
     state.gaveUp = x.wrote(137, true)
     state.failed = x.wrote(138, union(state.failed, setOf<NodeId>([self])))
     if (x.asked(139, state.phase === 'Recovery')) {
-      restoreOld(x)
+      restoreOldRing(x)
     }
     enterGather(x, 'FailedToReceive')
   } else {
     state.myHop = x.wrote(140, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '288:26') })
+    t = alter(t, { hop: int(t.hop + 1, '230:26') })
     if (x.asked(141, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
@@ -824,19 +606,19 @@ function onToken(x: EvsWork, token: Token): void {
   }
 }
 
-/** spec/totem/evs.mu:414 */
+/** spec/totem/evs.mu:356 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:417 */
+/** spec/totem/evs.mu:359 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:423 */
+/** spec/totem/evs.mu:365 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(146, same(theirs, state.ring))) return x.refuse(146) // it belongs to another ring
@@ -847,26 +629,26 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   }
 }
 
-/** spec/totem/evs.mu:431 */
+/** spec/totem/evs.mu:373 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
   state.unchanged = x.wrote(150, 0)
 }
 
-/** spec/totem/evs.mu:436 */
+/** spec/totem/evs/delivery.mu:7 */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
   if (x.asked(151, !same(of2.ring, state.ring))) {
     state.proc = x.wrote(152, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInOperational')
   } else {
-    keep(x, of2)
+    storeMessage(x, of2)
     deliver(x)
   }
 }
 
-/** spec/totem/evs.mu:445 */
+/** spec/totem/evs/delivery.mu:17 */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
   if (x.asked(153, !same(of2.ring, state.ring))) {
@@ -874,13 +656,13 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
     state.proc = x.wrote(155, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
-    keep(x, of2)
+    storeMessage(x, of2)
   }
 }
 
 /**
  * In Recovery, messages of the old ring arrive encapsulated in messages of the new ring.
- * (spec/totem/evs.mu:455)
+ * (spec/totem/evs/delivery.mu:28)
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
@@ -895,7 +677,7 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   updateAru(x)
 }
 
-/** spec/totem/evs.mu:487 */
+/** spec/totem/evs/delivery.mu:61 */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
   if (x.asked(161, first2)) {
@@ -903,10 +685,10 @@ function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   } else {
     state.queue = x.wrote(163, append(state.queue, body2))
   }
-  wake(x)
+  cancelHold(x)
 }
 
-/** spec/totem/evs.mu:491 */
+/** spec/totem/evs/delivery.mu:66 */
 function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: first2 }: SendTogether): void {
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
@@ -916,49 +698,52 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   } else {
     state.queue = x.wrote(166, next)
   }
-  wake(x)
+  cancelHold(x)
 }
 
-/** The services have synchronised on this ring, so the ordinary queue is sent again. (spec/totem/evs.mu:499) */
+/**
+ * The services have synchronised on this ring, so the ordinary queue is sent again.
+ * (spec/totem/evs/delivery.mu:75)
+ */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   if (!x.asked(167, same(done2, state.ring))) return x.refuse(167) // the synchronisation belongs to an earlier ring
   state.waiting = x.wrote(168, false)
   if (x.asked(169, size(state.queue) !== 0)) {
-    wake(x)
+    cancelHold(x)
   }
 }
 
-/** spec/totem/evs.mu:512 */
+/** spec/totem/evs/gather.mu:7 */
 function onTokenLostInOperational(x: EvsWork): void {
   enterGather(x, 'TokenLostInOperational')
 }
 
-/** spec/totem/evs.mu:513 */
+/** spec/totem/evs/gather.mu:9 */
 function onTokenLostInGather(x: EvsWork): void {
   consensusExpired(x)
   enterGather(x, 'TokenLostInGather')
 }
 
-/** spec/totem/evs.mu:517 */
+/** spec/totem/evs/gather.mu:14 */
 function onTokenLostInCommit(x: EvsWork): void {
   enterGather(x, 'TokenLostInCommit')
 }
 
-/** spec/totem/evs.mu:518 */
+/** spec/totem/evs/gather.mu:16 */
 function onTokenLostInRecovery(x: EvsWork): void {
-  restoreOld(x)
+  restoreOldRing(x)
   enterGather(x, 'TokenLostInRecovery')
 }
 
-/** spec/totem/evs.mu:530 */
+/** spec/totem/evs/gather.mu:28 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
   if (!x.asked(170, isRep(x))) return x.refuse(170) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
-/** spec/totem/evs.mu:536 */
+/** spec/totem/evs/gather.mu:35 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
   if (!x.asked(171, !same(theirs, state.ring))) return x.refuse(171) // it announces this node's own ring
@@ -966,7 +751,7 @@ function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, p
   enterGather(x, 'MergeInOperational')
 }
 
-/** spec/totem/evs.mu:541 */
+/** spec/totem/evs/gather.mu:41 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
   if (!x.asked(173, !same(theirs, state.ring))) return x.refuse(173) // it announces this node's own ring
@@ -975,19 +760,19 @@ function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: 
   enterGather(x, 'MergeInGather')
 }
 
-/** spec/totem/evs.mu:569 */
+/** spec/totem/evs/gather.mu:70 */
 function onJoinAgain(x: EvsWork): void {
   const { config } = x
   sendJoin(x)
   x.arm(joinAgain, config.join)
 }
 
-/** spec/totem/evs.mu:575 */
+/** spec/totem/evs/gather.mu:77 */
 function onConsensusLost(x: EvsWork): void {
   consensusExpired(x)
 }
 
-/** spec/totem/evs.mu:589 */
+/** spec/totem/evs/gather.mu:92 */
 function onJoinInOperational(
   x: EvsWork,
   { proc: theirs, failed: accused, ringSeq, leaving }: Join,
@@ -1004,14 +789,14 @@ function onJoinInOperational(
   }
 }
 
-/** spec/totem/evs.mu:596 */
+/** spec/totem/evs/gather.mu:100 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(180, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
-/** spec/totem/evs.mu:600 */
+/** spec/totem/evs/gather.mu:105 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(181, Math.max(state.heardSeq, ringSeq))
@@ -1021,18 +806,18 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
   enterGather(x, 'JoinInCommit')
 }
 
-/** spec/totem/evs.mu:606 */
+/** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
   if (!x.asked(184, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(184)
-  restoreOld(x)
+  restoreOldRing(x)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
 }
 
-/** spec/totem/evs.mu:687 */
+/** spec/totem/evs/commit.mu:48 */
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
@@ -1047,7 +832,7 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  * The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
  * representatives may choose the same number, but a node commits only to a number above its ring's, and a token is full only after
  * all its members have committed to it. A full token with this number therefore belongs to this ring.
- * (spec/totem/evs.mu:696)
+ * (spec/totem/evs/commit.mu:58)
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
@@ -1059,7 +844,7 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 
 /**
  * After the second rotation the representative sends the first regular token, once. Like corosync, it does not check the ring id.
- * (spec/totem/evs.mu:735)
+ * (spec/totem/evs/commit.mu:65)
  */
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
@@ -1092,7 +877,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 
 /**
  * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:809)
+ * (spec/totem/evs.mu:387)
  */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
@@ -1110,12 +895,12 @@ function onLeave(x: EvsWork): void {
 
 /**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:302)
+ * (spec/totem/evs.mu:244)
  */
-function noteIdle(x: EvsWork, seq: number): void {
+function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '304:24'), int(config.seqnoUnchanged + 1, '304:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '246:24'), int(config.seqnoUnchanged + 1, '246:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -1130,7 +915,7 @@ function noteIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:325)
+ * (spec/totem/evs.mu:267)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -1140,26 +925,26 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:332 */
-function sendAgain(x: EvsWork, seq: number): void {
+/** spec/totem/evs.mu:274 */
+function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '333:39') : valueAt(state.store, seq, '333:55')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '275:39') : valueAt(state.store, seq, '275:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
  * Appends this node's retransmission requests to the token's. It waits `missCount` visits, since a message may only be late.
- * (spec/totem/evs.mu:338)
+ * (spec/totem/evs.mu:280)
  */
-function askFor(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
+function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '340:28'), last2, '340:28').items.filter(s => !here(x, s))) {
+  for (const seq of range(int(state.aru + 1, '282:28'), last2, '282:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '342:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '284:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '343:12') >= config.missCount &&
+        valueAt(state.missed, seq, '285:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -1169,16 +954,16 @@ function askFor(x: EvsWork, missing: List<Missing>, last2: number): List<Missing
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:352) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:294) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '357:14')
+    seq = int(seq + 1, '299:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '359:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '301:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -1201,13 +986,13 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:377 */
+/** spec/totem/evs.mu:319 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && here(x, int(at2 + 1, '379:30'))); turn++) {
-    round(turn, 20000, '379:5')
-    at2 = int(at2 + 1, '379:59')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '321:36'))); turn++) {
+    round(turn, 20000, '321:5')
+    at2 = int(at2 + 1, '321:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1215,7 +1000,7 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:385)
+ * (spec/totem/evs.mu:327)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1233,13 +1018,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '399:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '341:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '401:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '343:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1247,7 +1032,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:406 */
+/** spec/totem/evs.mu:348 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1255,19 +1040,21 @@ function sendSaved(x: EvsWork): void {
     // there is no token to send
   } else if (saved.kind === 'Ringing') {
     const { token: t } = saved
-    x.send(t, after(state.joining, self))
+    x.send(t, ringSuccessor(state.joining, self))
   } else {
     const { token: c, next } = saved
     x.send(c, next)
   }
 }
 
-/** spec/totem/evs.mu:466 */
-function keep(x: EvsWork, m: Mcasted): void {
+/** spec/totem/evs/delivery.mu:40 */
+function storeMessage(x: EvsWork, m: Mcasted): void {
   const { state } = x
   if (x.asked(
     38,
-    m.seq > state.released && m.seq <= int(state.released + 16384, '467:38') && !has(state.store, m.seq),
+    m.seq > state.released &&
+      m.seq <= int(state.released + 16384, 'spec/totem/evs/delivery.mu:41:38') &&
+      !has(state.store, m.seq),
   )) {
     const key = m.seq
     state.store = x.wrote(39, put(state.store, key, m))
@@ -1278,33 +1065,37 @@ function keep(x: EvsWork, m: Mcasted): void {
 
 /**
  * Delivers messages in order, up to the first gap or the first safe message that some member may still lack.
- * (spec/totem/evs.mu:475)
+ * (spec/totem/evs/delivery.mu:49)
  */
 function deliver(x: EvsWork): void {
   const { state } = x
   for (let turn = 0; x.asked(
     41,
-    has(state.store, int(state.delivered + 1, '476:11')) &&
-      (!valueAt(state.store, int(state.delivered + 1, '476:49'), '476:43').safe ||
-        int(state.delivered + 1, '476:72') <= state.safeUpTo),
+    has(state.store, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:50:11')) &&
+      (!valueAt(
+        state.store,
+        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:50:49'),
+        'spec/totem/evs/delivery.mu:50:43',
+      ).safe ||
+        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:50:72') <= state.safeUpTo),
   ); turn++) {
-    round(turn, 20000, '476:5')
-    state.delivered = x.wrote(42, int(state.delivered + 1, '477:20'))
-    handUp(x, valueAt(state.store, state.delivered, '478:14'))
+    round(turn, 20000, 'spec/totem/evs/delivery.mu:50:5')
+    state.delivered = x.wrote(42, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:51:20'))
+    deliverMessage(x, valueAt(state.store, state.delivered, 'spec/totem/evs/delivery.mu:52:22'))
   }
 }
 
-/** spec/totem/evs.mu:482 */
-function handUp(x: EvsWork, m: Mcasted): void {
+/** spec/totem/evs/delivery.mu:56 */
+function deliverMessage(x: EvsWork, m: Mcasted): void {
   if (!x.asked(43, m.body.kind !== 'Old')) return // an encapsulated message of an old ring is not delivered
   x.emit(Delivered$({ kind: 'Delivered', of: m }))
 }
 
 /**
  * Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
- * (spec/totem/evs.mu:506)
+ * (spec/totem/evs/delivery.mu:82)
  */
-function wake(x: EvsWork): void {
+function cancelHold(x: EvsWork): void {
   const { config, state } = x
   if (!x.asked(44, state.held)) return // the token is not held
   state.held = x.wrote(45, false)
@@ -1313,9 +1104,9 @@ function wake(x: EvsWork): void {
 
 /**
  * Restores the old ring's counters after an interrupted recovery. The node keeps the new ring id.
- * (spec/totem/evs.mu:524)
+ * (spec/totem/evs/gather.mu:22)
  */
-function restoreOld(x: EvsWork): void {
+function restoreOldRing(x: EvsWork): void {
   const { state } = x
   state.aru = x.wrote(46, state.oldAru)
   state.high = x.wrote(47, state.oldHigh)
@@ -1324,7 +1115,7 @@ function restoreOld(x: EvsWork): void {
 
 /**
  * Every transition to Gather calls this routine. It keeps `proc` and `failed`, which are reset when a ring is installed.
- * (spec/totem/evs.mu:550)
+ * (spec/totem/evs/gather.mu:51)
  */
 function enterGather(x: EvsWork, cause: Cause): void {
   const { config, self, state } = x
@@ -1343,7 +1134,7 @@ function enterGather(x: EvsWork, cause: Cause): void {
 
 /**
  * Sends the join to the whole nodelist, including this node: a lone node reaches consensus by receiving its own join.
- * (spec/totem/evs.mu:565)
+ * (spec/totem/evs/gather.mu:66)
  */
 function sendJoin(x: EvsWork): void {
   const { config, state } = x
@@ -1355,7 +1146,7 @@ function sendJoin(x: EvsWork): void {
 
 /**
  * Marks the nodes that did not agree in time as failed. If all agreed, the representative's commit token has not arrived.
- * (spec/totem/evs.mu:579)
+ * (spec/totem/evs/gather.mu:82)
  */
 function consensusExpired(x: EvsWork): void {
   const { config, self, state } = x
@@ -1370,7 +1161,7 @@ function consensusExpired(x: EvsWork): void {
 
 /**
  * Records that the sender agrees, or merges its sets into this node's, or ignores the join. The routine may enter Commit, but a
- * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs.mu:617)
+ * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs/gather.mu:123)
  */
 function processJoin(
   x: EvsWork,
@@ -1392,7 +1183,8 @@ function processJoin(
       startCommit(x)
     } else {
       if (!x.asked(62, size(candidates(x)) !== 0)) return // no candidate is left
-      if (!x.asked(63, self === min(candidates(x), '628:22'))) return // the lowest candidate starts the ring
+      // the lowest candidate starts the ring
+      if (!x.asked(63, self === min(candidates(x), 'spec/totem/evs/gather.mu:134:22'))) return
       startCommit(x)
     }
   } else {
@@ -1412,10 +1204,10 @@ function processJoin(
   }
 }
 
-/** spec/totem/evs.mu:647 */
+/** spec/totem/evs/commit.mu:8 */
 function startCommit(x: EvsWork): void {
   const { self, state } = x
-  const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, '648:37') })
+  const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, 'spec/totem/evs/commit.mu:9:37') })
   enterCommit(
     x,
     CommitToken$({
@@ -1432,7 +1224,7 @@ function startCommit(x: EvsWork): void {
 
 /**
  * Saves the old ring's id if it is not saved yet, adds this node's entry, adopts and stores the new ring id, and forwards the
- * token. (spec/totem/evs.mu:654)
+ * token. (spec/totem/evs/commit.mu:15)
  */
 function enterCommit(x: EvsWork, c: CommitToken): void {
   const { config, state } = x
@@ -1449,21 +1241,29 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
     delivered: state.delivered,
     received: state.aru === state.high,
   })
-  const entries = withOurs(c.entries, mine)
-  state.received = x.wrote(76, itemAt(entries, c.index, '664:17').received)
+  const entries = withEntry(c.entries, mine)
+  state.received = x.wrote(76, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:25:17').received)
   state.ring = x.wrote(77, c.ring)
   state.stored = x.wrote(78, c.ring.seq)
   state.heardSeq = x.wrote(79, Math.max(state.heardSeq, c.ring.seq))
   state.joining = x.wrote(80, c.members)
   state.sentLast = x.wrote(81, 0)
   state.waitedLast = x.wrote(82, 0)
-  const token = alter(c, { hop: int(c.hop + 1, '671:31'), entries, index: int(c.index + 1, '671:67') })
+  const token = alter(c, {
+    hop: int(c.hop + 1, 'spec/totem/evs/commit.mu:32:31'),
+    entries,
+    index: int(c.index + 1, 'spec/totem/evs/commit.mu:32:67'),
+  })
   state.saved = x.wrote(
     83,
     Forming$({
       kind: 'Forming',
       token,
-      next: itemAt(token.members, mod(token.index, size(token.members), '672:43'), '672:29'),
+      next: itemAt(
+        token.members,
+        mod(token.index, size(token.members), 'spec/totem/evs/commit.mu:33:43'),
+        'spec/totem/evs/commit.mu:33:29',
+      ),
     }),
   )
   x.cancel(joinAgain)
@@ -1475,7 +1275,7 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
 
 /**
  * If a member of the transitional configuration lacks messages, queues all old messages above the lowest aru for retransmission.
- * (spec/totem/evs.mu:707)
+ * (spec/totem/evs/recovery.mu:13)
  */
 function enterRecovery(x: EvsWork, c: CommitToken): void {
   const { config, self, state } = x
@@ -1491,13 +1291,19 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   const ours = keepPairs(
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
-        i => [itemAt(state.joining, i, '717:37'), itemAt(state.entries, i, '717:49')] as const
+        i => [
+          itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:23:37'),
+          itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:23:49'),
+        ] as const
       ),
     ),
     (n, e) => has(moved(x), n),
   )
   if (x.asked(90, ours.values.some(e2 => !e2.received))) {
-    const low = min(concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)), '719:17')
+    const low = min(
+      concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)),
+      'spec/totem/evs/recovery.mu:25:17',
+    )
     state.owed = x.wrote(
       91,
       new List<Body>(
@@ -1516,7 +1322,11 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   state.unchanged = x.wrote(98, 0)
   state.saved = x.wrote(
     99,
-    Forming$({ kind: 'Forming', token: alter(c, { hop: int(c.hop + 1, '729:36') }), next: after(state.joining, self) }),
+    Forming$({
+      kind: 'Forming',
+      token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:35:36') }),
+      next: ringSuccessor(state.joining, self),
+    }),
   )
   x.arm(tokenLost, config.token)
   x.arm(resend, config.tokenRetransmit)
@@ -1526,7 +1336,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
 /**
  * Installs the ring. Extended virtual synchrony prescribes this order of delivery: the remaining messages of the old regular
  * configuration, the transitional configuration, the messages that only its members can deliver, the new regular configuration.
- * (spec/totem/evs.mu:760)
+ * (spec/totem/evs/recovery.mu:43)
  */
 function enterOperational(x: EvsWork): void {
   const { state } = x
@@ -1562,12 +1372,12 @@ function enterOperational(x: EvsWork): void {
       concat(
         List.of<number>(state.safeUpTo),
         new List<number>(
-          indices(state.entries).items.filter(i => has(transitional, itemAt(state.joining, i, '777:88'))).map(
-            i => itemAt(state.entries, i, '777:35').delivered
-          ),
+          indices(state.entries).items.filter(
+            i => has(transitional, itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:60:88'))
+          ).map(i => itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:60:35').delivered),
         ),
       ),
-      '777:17',
+      'spec/totem/evs/recovery.mu:60:17',
     ),
   )
   deliver(x)
@@ -1575,10 +1385,10 @@ function enterOperational(x: EvsWork): void {
   state.waiting = x.wrote(103, true)
   let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
-    gap = gap || s3 > int(state.delivered + 1, '785:25')
+    gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:68:25')
     state.delivered = x.wrote(104, s3)
     if (x.asked(105, has(transitional, m3.from) || !gap)) {
-      handUp(x, m3)
+      deliverMessage(x, m3)
     }
   }
   x.become(106, 'Operational')
@@ -1593,48 +1403,56 @@ function enterOperational(x: EvsWork): void {
   state.store = x.wrote(114, keepPairs(next, (s4, m4) => s4 > top))
   state.aru = x.wrote(115, upTo)
   state.high = x.wrote(116, top)
-  state.delivered = x.wrote(117, max(concat(new List<number>(next.keys), List.of<number>(0)), '802:18'))
+  state.delivered = x.wrote(
+    117,
+    max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:85:18'),
+  )
   state.released = x.wrote(118, state.delivered)
   state.safeUpTo = x.wrote(119, 0)
   state.lastAru = x.wrote(120, 0)
 }
 
-/** Returns the members that the next ring would have. (spec/totem/evs.mu:225) */
+/** Returns the members that the next ring would have. (spec/totem/evs.mu:167) */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:226 */
+/** spec/totem/evs.mu:168 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:227 */
-function here({ state }: EvsReading, seq: number): boolean {
+/** spec/totem/evs.mu:169 */
+function hasMessage({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:316)
+ * (spec/totem/evs.mu:258)
  */
-function mayTransmit({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '317:44')), 0)
-  const all = int(int(token.backlog + queued, '318:15') - state.waitedLast, '318:15')
+function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '259:44')), 0)
+  const all = int(int(token.backlog + queued, '260:15') - state.waitedLast, '260:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '320:17'), all, '320:17')
+  const share = div(int(config.window * state.waitedLast, '262:17'), all, '262:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
 /**
  * Appends an entry. Among members of the same old ring, it clears `received` for each whose aru is below the highest.
- * (spec/totem/evs.mu:681)
+ * (spec/totem/evs/commit.mu:42)
  */
-function withOurs(entries: List<Entry>, mine: Entry): List<Entry> {
+function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
   const all = append(entries, mine)
-  const most = maxOf(all.items.filter(e => same(e.oldRing, mine.oldRing)), e => e.aru, [], '683:16')
+  const most = maxOf(
+    all.items.filter(e => same(e.oldRing, mine.oldRing)),
+    e => e.aru,
+    [],
+    'spec/totem/evs/commit.mu:44:16',
+  )
   return new List<Entry>(
     all.items.map(e2 => same(e2.oldRing, mine.oldRing) && e2.aru < most ? alter(e2, { received: false }) : e2),
   )
@@ -1642,14 +1460,17 @@ function withOurs(entries: List<Entry>, mine: Entry): List<Entry> {
 
 /**
  * Returns the transitional membership: the members of the new ring that come directly from this node's old ring.
- * (spec/totem/evs.mu:703)
+ * (spec/totem/evs/recovery.mu:9)
  */
 function moved({ state }: EvsReading): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(
       mapOf<NodeId, Entry>(
         indices(state.entries).items.map(
-          i => [itemAt(state.joining, i, '704:23'), itemAt(state.entries, i, '704:35')] as const
+          i => [
+            itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:10:23'),
+            itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:10:35'),
+          ] as const
         ),
       ),
     ).filter(([n, e]) => has(state.members, n) && same(e.oldRing, state.oldRing)).map(([n, e]) => n),
@@ -1697,200 +1518,200 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 303, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 304, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 305, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 307, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 311, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 312, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 327, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 328, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 329, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 341, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 342, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 343, column: 12, text: 'missed[seq] >= config.missCount and Missing(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 359, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 360, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 360, column: 30, text: 'fresh[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 360, column: 55, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 364, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 365, column: 7, text: 'owed := drop(owed, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 366, column: 15, text: 'waiting' },
-  /* 19 */ { kind: 'assign', file, line: 367, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 369, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 372, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 372, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 379, column: 11, text: 'at < high and here(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 380, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 381, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 387, column: 8, text: 'owed != []' },
-  /* 27 */ { kind: 'if', file, line: 388, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 390, column: 9, text: 'flagged := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 392, column: 15, text: 't.moreOld and flagged' },
-  /* 30 */ { kind: 'assign', file, line: 394, column: 7, text: 'flagged := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 398, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 398, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 399, column: 5, text: 'quiet := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 400, column: 8, text: 'quiet >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 400, column: 43, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 401, column: 5, text: 'rotations := if quiet == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 402, column: 8, text: 'rotations == 2' },
-  /* 38 */ { kind: 'if', file, line: 467, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
-  /* 39 */ { kind: 'assign', file, line: 468, column: 7, text: 'store[m.seq] := m', field: 'store' },
-  /* 40 */ { kind: 'assign', file, line: 469, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
-  /* 41 */ { kind: 'while', file, line: 476, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
-  /* 42 */ { kind: 'assign', file, line: 477, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
-  /* 43 */ { kind: 'when', file, line: 483, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
-  /* 44 */ { kind: 'when', file, line: 507, column: 10, text: 'held', reason: 'the token is not held' },
-  /* 45 */ { kind: 'assign', file, line: 508, column: 5, text: 'held := false', field: 'held' },
-  /* 46 */ { kind: 'assign', file, line: 525, column: 5, text: 'aru := oldAru', field: 'aru' },
-  /* 47 */ { kind: 'assign', file, line: 526, column: 5, text: 'high := oldHigh', field: 'high' },
-  /* 48 */ { kind: 'assign', file, line: 527, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 49 */ { kind: 'assign', file, line: 551, column: 5, text: 'become Gather', field: 'phase' },
-  /* 50 */ { kind: 'assign', file, line: 552, column: 5, text: 'proc := proc + { self }', field: 'proc' },
-  /* 51 */ { kind: 'assign', file, line: 553, column: 5, text: 'consensus := { self }', field: 'consensus' },
-  /* 52 */ { kind: 'if', file, line: 580, column: 8, text: 'candidates() subset consensus' },
-  /* 53 */ { kind: 'assign', file, line: 581, column: 7, text: 'consensus := { self }', field: 'consensus' },
-  /* 54 */ { kind: 'assign', file, line: 584, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
-  /* 55 */ { kind: 'if', file, line: 618, column: 8, text: 'theirs == proc and accused == failed' },
-  /* 56 */ { kind: 'if', file, line: 619, column: 10, text: 'not leaving' },
-  /* 57 */ { kind: 'assign', file, line: 619, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
-  /* 58 */ { kind: 'when', file, line: 620, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
-  /* 59 */ { kind: 'if', file, line: 621, column: 10, text: 'gaveUp' },
-  /* 60 */ { kind: 'assign', file, line: 623, column: 9, text: 'proc := { self }', field: 'proc' },
-  /* 61 */ { kind: 'assign', file, line: 624, column: 9, text: 'failed := {}', field: 'failed' },
-  /* 62 */ { kind: 'when', file, line: 627, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
-  /* 63 */ { kind: 'when', file, line: 628, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
-  /* 64 */ { kind: 'when', file, line: 632, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
-  /* 65 */ { kind: 'when', file, line: 633, column: 12, text: 'peer not in failed', reason: 'it has failed' },
-  /* 66 */ { kind: 'when', file, line: 636, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
-  /* 67 */ { kind: 'when', file, line: 640, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
-  /* 68 */ { kind: 'assign', file, line: 641, column: 7, text: 'proc := proc + theirs', field: 'proc' },
-  /* 69 */ { kind: 'assign', file, line: 642, column: 7, text: 'failed := failed + more', field: 'failed' },
-  /* 70 */ { kind: 'if', file, line: 655, column: 8, text: 'not oldSaved' },
-  /* 71 */ { kind: 'assign', file, line: 656, column: 7, text: 'oldRing := ring', field: 'oldRing' },
-  /* 72 */ { kind: 'assign', file, line: 657, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
-  /* 73 */ { kind: 'assign', file, line: 659, column: 5, text: 'become Commit', field: 'phase' },
-  /* 74 */ { kind: 'assign', file, line: 660, column: 5, text: 'oldAru := aru', field: 'oldAru' },
-  /* 75 */ { kind: 'assign', file, line: 661, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
-  /* 76 */ { kind: 'assign', file, line: 664, column: 5, text: 'received := entries[c.index].received', field: 'received' },
-  /* 77 */ { kind: 'assign', file, line: 665, column: 5, text: 'ring := c.ring', field: 'ring' },
-  /* 78 */ { kind: 'assign', file, line: 666, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
-  /* 79 */ { kind: 'assign', file, line: 667, column: 5, text: 'heardSeq := max(heardSeq, c.ring.seq)', field: 'heardSeq' },
-  /* 80 */ { kind: 'assign', file, line: 668, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 81 */ { kind: 'assign', file, line: 669, column: 5, text: 'sentLast := 0', field: 'sentLast' },
-  /* 82 */ { kind: 'assign', file, line: 670, column: 5, text: 'waitedLast := 0', field: 'waitedLast' },
-  /* 83 */ { kind: 'assign', file, line: 672, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 84 */ { kind: 'assign', file, line: 711, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 85 */ { kind: 'assign', file, line: 712, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 86 */ { kind: 'assign', file, line: 713, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 87 */ { kind: 'assign', file, line: 714, column: 5, text: 'received := hadReceived', field: 'received' },
-  /* 88 */ { kind: 'assign', file, line: 715, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 89 */ { kind: 'assign', file, line: 716, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 90 */ { kind: 'if', file, line: 718, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 91 */ { kind: 'assign', file, line: 720, column: 7, text: 'owed := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 92 */ { kind: 'assign', file, line: 722, column: 5, text: 'fresh := {}', field: 'fresh' },
-  /* 93 */ { kind: 'assign', file, line: 723, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 94 */ { kind: 'assign', file, line: 724, column: 5, text: 'high := 0', field: 'high' },
-  /* 95 */ { kind: 'assign', file, line: 725, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 96 */ { kind: 'assign', file, line: 726, column: 5, text: 'stuck := 0', field: 'stuck' },
-  /* 97 */ { kind: 'assign', file, line: 727, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 98 */ { kind: 'assign', file, line: 728, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 99 */ { kind: 'assign', file, line: 729, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, after(joining, self))', field: 'saved' },
-  /* 100 */ { kind: 'where', file, line: 769, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 101 */ { kind: 'assign', file, line: 775, column: 5, text: 'store := old', field: 'store' },
-  /* 102 */ { kind: 'assign', file, line: 777, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
-  /* 103 */ { kind: 'assign', file, line: 780, column: 5, text: 'waiting := true', field: 'waiting' },
-  /* 104 */ { kind: 'assign', file, line: 786, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 105 */ { kind: 'if', file, line: 787, column: 10, text: 'm.from in transitional or not gap' },
-  /* 106 */ { kind: 'assign', file, line: 789, column: 5, text: 'become Operational', field: 'phase' },
-  /* 107 */ { kind: 'assign', file, line: 790, column: 5, text: 'joining := list', field: 'joining' },
-  /* 108 */ { kind: 'assign', file, line: 791, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 109 */ { kind: 'assign', file, line: 792, column: 5, text: 'proc := members', field: 'proc' },
-  /* 110 */ { kind: 'assign', file, line: 793, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 111 */ { kind: 'assign', file, line: 794, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 112 */ { kind: 'assign', file, line: 795, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 113 */ { kind: 'assign', file, line: 796, column: 5, text: 'gaveUp := false', field: 'gaveUp' },
-  /* 114 */ { kind: 'assign', file, line: 799, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 115 */ { kind: 'assign', file, line: 800, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 116 */ { kind: 'assign', file, line: 801, column: 5, text: 'high := top', field: 'high' },
-  /* 117 */ { kind: 'assign', file, line: 802, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 118 */ { kind: 'assign', file, line: 803, column: 5, text: 'released := delivered', field: 'released' },
-  /* 119 */ { kind: 'assign', file, line: 804, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 120 */ { kind: 'assign', file, line: 805, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 121 */ { kind: 'assign', file, line: 232, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 122 */ { kind: 'assign', file, line: 233, column: 5, text: 'heardSeq := stored + 1', field: 'heardSeq' },
-  /* 123 */ { kind: 'when', file, line: 241, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 124 */ { kind: 'when', file, line: 242, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 125 */ { kind: 'when', file, line: 244, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 126 */ { kind: 'assign', file, line: 246, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 127 */ { kind: 'if', file, line: 249, column: 8, text: 'phase == Operational' },
-  /* 128 */ { kind: 'assign', file, line: 250, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 129 */ { kind: 'if', file, line: 264, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 130 */ { kind: 'assign', file, line: 264, column: 86, text: 'held := false', field: 'held' },
-  /* 131 */ { kind: 'if', file, line: 266, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 132 */ { kind: 'assign', file, line: 274, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 133 */ { kind: 'assign', file, line: 275, column: 5, text: 'waitedLast := queued', field: 'waitedLast' },
-  /* 134 */ { kind: 'if', file, line: 276, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 135 */ { kind: 'assign', file, line: 279, column: 5, text: 'stuck := if t.aru == before and t.aruBy != None then stuck + 1 else 0', field: 'stuck' },
-  /* 136 */ { kind: 'if', file, line: 280, column: 8, text: 'stuck > config.failToReceive and t.aruBy == Some(self)' },
-  /* 137 */ { kind: 'assign', file, line: 281, column: 7, text: 'gaveUp := true', field: 'gaveUp' },
-  /* 138 */ { kind: 'assign', file, line: 282, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 139 */ { kind: 'if', file, line: 284, column: 10, text: 'phase == Recovery' },
-  /* 140 */ { kind: 'assign', file, line: 287, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 141 */ { kind: 'if', file, line: 289, column: 10, text: 'phase == Recovery' },
-  /* 142 */ { kind: 'assign', file, line: 290, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 143 */ { kind: 'if', file, line: 292, column: 10, text: 'not holds' },
-  /* 144 */ { kind: 'if', file, line: 293, column: 10, text: 'phase == Operational' },
-  /* 145 */ { kind: 'if', file, line: 296, column: 10, text: 'holds' },
-  /* 146 */ { kind: 'when', file, line: 424, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 147 */ { kind: 'assign', file, line: 425, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 148 */ { kind: 'if', file, line: 426, column: 8, text: 'isRep()' },
-  /* 149 */ { kind: 'when', file, line: 432, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 150 */ { kind: 'assign', file, line: 433, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 151 */ { kind: 'if', file, line: 437, column: 8, text: 'of.ring != ring' },
-  /* 152 */ { kind: 'assign', file, line: 438, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 153 */ { kind: 'if', file, line: 446, column: 8, text: 'of.ring != ring' },
-  /* 154 */ { kind: 'when', file, line: 447, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
-  /* 155 */ { kind: 'assign', file, line: 448, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 156 */ { kind: 'when', file, line: 456, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 157 */ { kind: 'when', file, line: 457, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 158 */ { kind: 'if', file, line: 458, column: 8, text: 'of.seq <= 16_384 and of.seq not in fresh' },
-  /* 159 */ { kind: 'assign', file, line: 459, column: 7, text: 'fresh[of.seq] := of', field: 'fresh' },
-  /* 160 */ { kind: 'assign', file, line: 460, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 161 */ { kind: 'if', file, line: 488, column: 8, text: 'first' },
-  /* 162 */ { kind: 'assign', file, line: 488, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 163 */ { kind: 'assign', file, line: 488, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 164 */ { kind: 'if', file, line: 495, column: 8, text: 'first' },
-  /* 165 */ { kind: 'assign', file, line: 495, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 166 */ { kind: 'assign', file, line: 495, column: 40, text: 'queue := next', field: 'queue' },
-  /* 167 */ { kind: 'when', file, line: 500, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 168 */ { kind: 'assign', file, line: 501, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 169 */ { kind: 'if', file, line: 502, column: 8, text: 'queue != []' },
-  /* 170 */ { kind: 'when', file, line: 531, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 171 */ { kind: 'when', file, line: 537, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 172 */ { kind: 'assign', file, line: 538, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 173 */ { kind: 'when', file, line: 542, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 174 */ { kind: 'when', file, line: 543, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 175 */ { kind: 'assign', file, line: 544, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 176 */ { kind: 'assign', file, line: 590, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 177 */ { kind: 'when', file, line: 591, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 178 */ { kind: 'when', file, line: 592, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 179 */ { kind: 'if', file, line: 594, column: 8, text: 'phase == Operational' },
-  /* 180 */ { kind: 'assign', file, line: 597, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 181 */ { kind: 'assign', file, line: 601, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 182 */ { kind: 'when', file, line: 602, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 183 */ { kind: 'assign', file, line: 607, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 184 */ { kind: 'when', file, line: 608, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 185 */ { kind: 'when', file, line: 688, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 186 */ { kind: 'when', file, line: 689, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 187 */ { kind: 'when', file, line: 690, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 188 */ { kind: 'when', file, line: 697, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 189 */ { kind: 'when', file, line: 698, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 190 */ { kind: 'when', file, line: 736, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 191 */ { kind: 'assign', file, line: 737, column: 5, text: 'originated := true', field: 'originated' },
-  /* 192 */ { kind: 'assign', file, line: 738, column: 5, text: 'flagged := owed != []', field: 'flagged' },
-  /* 193 */ { kind: 'assign', file, line: 739, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: owed != [] ) )', field: 'saved' },
+  /* 0 */ { kind: 'if', file, line: 245, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 246, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 247, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 249, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 253, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 254, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 269, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 270, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 271, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 283, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 284, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 285, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 301, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 302, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 302, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 302, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 306, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 307, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 308, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 309, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 311, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 314, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 314, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 321, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 322, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 323, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 329, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 330, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 332, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 334, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 336, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 340, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 340, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 341, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 342, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 342, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 343, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 344, column: 8, text: 'rotations == 2' },
+  /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 41, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
+  /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 42, column: 7, text: 'store[m.seq] := m', field: 'store' },
+  /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
+  /* 41 */ { kind: 'while', file: 'spec/totem/evs/delivery.mu', line: 50, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
+  /* 42 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 51, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
+  /* 43 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 57, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
+  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 83, column: 10, text: 'held', reason: 'the token is not held' },
+  /* 45 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 5, text: 'held := false', field: 'held' },
+  /* 46 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 23, column: 5, text: 'aru := oldAru', field: 'aru' },
+  /* 47 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 24, column: 5, text: 'high := oldHigh', field: 'high' },
+  /* 48 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 25, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 49 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 52, column: 5, text: 'become Gather', field: 'phase' },
+  /* 50 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 53, column: 5, text: 'proc := proc + { self }', field: 'proc' },
+  /* 51 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 54, column: 5, text: 'consensus := { self }', field: 'consensus' },
+  /* 52 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 83, column: 8, text: 'candidates() subset consensus' },
+  /* 53 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 84, column: 7, text: 'consensus := { self }', field: 'consensus' },
+  /* 54 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 87, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
+  /* 55 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 124, column: 8, text: 'theirs == proc and accused == failed' },
+  /* 56 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 125, column: 10, text: 'not leaving' },
+  /* 57 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 125, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
+  /* 58 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 126, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
+  /* 59 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 127, column: 10, text: 'failedToReceive' },
+  /* 60 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 129, column: 9, text: 'proc := { self }', field: 'proc' },
+  /* 61 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 130, column: 9, text: 'failed := {}', field: 'failed' },
+  /* 62 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 133, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
+  /* 63 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 134, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
+  /* 64 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 138, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
+  /* 65 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 139, column: 12, text: 'peer not in failed', reason: 'it has failed' },
+  /* 66 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 142, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
+  /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 146, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
+  /* 68 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 147, column: 7, text: 'proc := proc + theirs', field: 'proc' },
+  /* 69 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 148, column: 7, text: 'failed := failed + more', field: 'failed' },
+  /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 16, column: 8, text: 'not oldSaved' },
+  /* 71 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 17, column: 7, text: 'oldRing := ring', field: 'oldRing' },
+  /* 72 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 18, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
+  /* 73 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 20, column: 5, text: 'become Commit', field: 'phase' },
+  /* 74 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 21, column: 5, text: 'oldAru := aru', field: 'oldAru' },
+  /* 75 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 22, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
+  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 25, column: 5, text: 'received := entries[c.index].received', field: 'received' },
+  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'ring := c.ring', field: 'ring' },
+  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 27, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
+  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 28, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
+  /* 80 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 29, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 30, column: 5, text: 'sentLast := 0', field: 'sentLast' },
+  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
+  /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
+  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 17, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
+  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
+  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'received := hadReceived', field: 'received' },
+  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 90 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 24, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 26, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 28, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
+  /* 93 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'high := 0', field: 'high' },
+  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'aruStalls := 0', field: 'stuck' },
+  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
+  /* 100 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 52, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 58, column: 5, text: 'store := old', field: 'store' },
+  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 60, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
+  /* 103 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 63, column: 5, text: 'awaitingSync := true', field: 'waiting' },
+  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 69, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 105 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 70, column: 10, text: 'm.from in transitional or not gap' },
+  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 72, column: 5, text: 'become Operational', field: 'phase' },
+  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'joining := list', field: 'joining' },
+  /* 108 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'proc := members', field: 'proc' },
+  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
+  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 82, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'high := top', field: 'high' },
+  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'released := delivered', field: 'released' },
+  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 121 */ { kind: 'assign', file, line: 174, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 122 */ { kind: 'assign', file, line: 175, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 123 */ { kind: 'when', file, line: 183, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 124 */ { kind: 'when', file, line: 184, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 125 */ { kind: 'when', file, line: 186, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 126 */ { kind: 'assign', file, line: 188, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 127 */ { kind: 'if', file, line: 191, column: 8, text: 'phase == Operational' },
+  /* 128 */ { kind: 'assign', file, line: 192, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 129 */ { kind: 'if', file, line: 206, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 130 */ { kind: 'assign', file, line: 206, column: 86, text: 'held := false', field: 'held' },
+  /* 131 */ { kind: 'if', file, line: 208, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 132 */ { kind: 'assign', file, line: 216, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 133 */ { kind: 'assign', file, line: 217, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 134 */ { kind: 'if', file, line: 218, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 135 */ { kind: 'assign', file, line: 221, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 136 */ { kind: 'if', file, line: 222, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 137 */ { kind: 'assign', file, line: 223, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 138 */ { kind: 'assign', file, line: 224, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 139 */ { kind: 'if', file, line: 226, column: 10, text: 'phase == Recovery' },
+  /* 140 */ { kind: 'assign', file, line: 229, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 141 */ { kind: 'if', file, line: 231, column: 10, text: 'phase == Recovery' },
+  /* 142 */ { kind: 'assign', file, line: 232, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 143 */ { kind: 'if', file, line: 234, column: 10, text: 'not holds' },
+  /* 144 */ { kind: 'if', file, line: 235, column: 10, text: 'phase == Operational' },
+  /* 145 */ { kind: 'if', file, line: 238, column: 10, text: 'holds' },
+  /* 146 */ { kind: 'when', file, line: 366, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 147 */ { kind: 'assign', file, line: 367, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 148 */ { kind: 'if', file, line: 368, column: 8, text: 'isRep()' },
+  /* 149 */ { kind: 'when', file, line: 374, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 150 */ { kind: 'assign', file, line: 375, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 151 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
+  /* 152 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 153 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
+  /* 154 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 155 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 156 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 29, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 157 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 158 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 31, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 159 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 32, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 160 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 33, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 161 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 62, column: 8, text: 'first' },
+  /* 162 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 163 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 164 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
+  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
+  /* 167 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 76, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 77, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 169 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 78, column: 8, text: 'queue != []' },
+  /* 170 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 171 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 173 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 174 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 177 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 179 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 185 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 49, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 186 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 50, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 187 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 51, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 188 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 59, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 60, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 67, column: 5, text: 'originated := true', field: 'originated' },
+  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 68, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 69, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1953,7 +1774,7 @@ const rules: Rules<EvsConfig, EvsState> = {
   draft: (before, write) => produce<EvsState, Open<EvsState>>(before, write),
 }
 
-/** spec/totem/evs.mu:105 */
+/** spec/totem/evs.mu:47 */
 export const Evs: Machine<EvsConfig, EvsState, {
   hears: Send | SendTogether | SyncDone | Leave,
   emits: Sequenced | Delivered | GatherEntered | Moved | Installed,
@@ -1962,7 +1783,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '69a36f9eb781e42e893828810935a9c9f8cd746dcc9e5915eba4e27b96fabdc8',
+  hash: 'ac09cc11e7efce17064ac460d90c39047d72082de555a95f28d4e80535317a4f',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

@@ -363,7 +363,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'totem/sync',
-  hash: '2bee5d57ee8895bb8167ea9050e963e23fd3c61fc505eb520d089b29157feb08',
+  hash: '82a924dfdd1e0ff91abe189c2629a8abbde5703351bb3e01014b5ca5453d498b',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

@@ -33,7 +33,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Sequenced, SequencedShape } from '../totem/evs.ts'
+import { type Sequenced, SequencedShape } from '../totem/evs/messages.ts'
 import {
   type Body,
   type Bytes,
@@ -135,7 +135,7 @@ const Packed$ = maker<Packed>('pieces', 'continues', 'bytes')
 const SendTogether$ = maker<SendTogether>('kind', 'before', 'alone', 'both', 'urgent')
 
 /** The largest message in bytes, including its group names. Reassembly discards a longer one. */
-export const largest: number = 1114112
+export const maxMessageBytes: number = 1114112
 
 /** Encodes a service's message, preceded by its group names. (spec/totem/totempg.mu:21) */
 export function encoded(payload: Payload): Bytes {
@@ -166,7 +166,7 @@ export function joined(parts: List<Bytes>): Bytes {
 }
 
 /** spec/totem/totempg.mu:36 */
-export function begun(next: number, skipping: boolean): Assembly {
+export function emptyAssembly(next: number, skipping: boolean): Assembly {
   return Assembly$({ parts: List.of<Bytes>(), bytes: 0, next, skipping })
 }
 
@@ -174,8 +174,8 @@ export function begun(next: number, skipping: boolean): Assembly {
  * Returns the bytes available in a packet for pieces and their length fields. It subtracts the packet header and two multicast
  * headers, since recovery encapsulates one multicast in another. (spec/totem/totempg.mu:40)
  */
-export function room(netmtu: number): number {
-  return int(int(netmtu - 2 * 45, '40:29') - 8, '40:29')
+export function packetCapacity(netmtu: number): number {
+  return int(int(netmtu - 2 * 45, '40:39') - 8, '40:39')
 }
 
 /** spec/totem/totempg.mu:45 */
@@ -310,12 +310,12 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   }
 }
 
-/** spec/totem/totempg.mu:151 */
+/** spec/totem/totempg.mu:152 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   x.emit(Transitional$({ kind: 'Transitional', ring, members }))
 }
 
-/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:153) */
+/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:154) */
 function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): void {
   const { config, state } = x
   state.last = x.wrote(20, null)
@@ -328,7 +328,7 @@ function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): v
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
 
-/** spec/totem/totempg.mu:161 */
+/** spec/totem/totempg.mu:162 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
   state.synchronising = x.wrote(26, false)
@@ -341,12 +341,12 @@ function onSyncDone(x: TotempgWork): void {
  */
 function sendBytes(x: TotempgWork, message: Bytes): void {
   const { config, state } = x
-  const most = int(room(config.netmtu) - 2, '79:16')
+  const most = int(packetCapacity(config.netmtu) - 2, '79:16')
   const size2 = sizeOf(message)
   const open = state.last
   matched: {
     if (open !== null) {
-      if (x.asked(0, int(int(open.bytes + 2, '82:24') + size2, '82:24') <= room(config.netmtu))) {
+      if (x.asked(0, int(int(open.bytes + 2, '82:24') + size2, '82:24') <= packetCapacity(config.netmtu))) {
         const both = Packed$({
           pieces: append(open.pieces, message),
           continues: open.continues,
@@ -401,12 +401,12 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
   const known = get(state.synchronising ? state.openThen : state.open, peer)
-  const before2 = continues === 0 ? begun(0, false) : known ?? begun(0, false)
+  const before2 = continues === 0 ? emptyAssembly(0, false) : known ?? emptyAssembly(0, false)
   let after: Assembly = before2
   if (x.asked(5, before2.skipping)) {
-    after = begun(0, goesOn > 1)
+    after = emptyAssembly(0, goesOn > 1)
   } else if (x.asked(6, continues !== before2.next)) {
-    after = begun(0, goesOn !== 0)
+    after = emptyAssembly(0, goesOn !== 0)
   } else {
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
@@ -418,10 +418,10 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
-    const held = size(whole) === 0 ? before2 : begun(0, false)
+    const held = size(whole) === 0 ? before2 : emptyAssembly(0, false)
     const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '145:32'), '145:19')
-    after = bytes > largest
-      ? begun(0, true)
+    after = bytes > maxMessageBytes
+      ? emptyAssembly(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
   }
   if (x.asked(7, state.synchronising)) {
@@ -444,16 +444,16 @@ const settings: Settings<TotempgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 82, column: 24, text: 'open.bytes + 2 + size <= room(config.netmtu)' },
+  /* 0 */ { kind: 'where', file, line: 82, column: 24, text: 'open.bytes + 2 + size <= packetCapacity(config.netmtu)' },
   /* 1 */ { kind: 'assign', file, line: 85, column: 9, text: 'last := Some(both)', field: 'last' },
   /* 2 */ { kind: 'while', file, line: 90, column: 15, text: 'at + most < size' },
   /* 3 */ { kind: 'assign', file, line: 91, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
   /* 4 */ { kind: 'assign', file, line: 98, column: 9, text: 'last := Some(end)', field: 'last' },
   /* 5 */ { kind: 'if', file, line: 133, column: 8, text: 'before.skipping' },
   /* 6 */ { kind: 'if', file, line: 135, column: 15, text: 'continues != before.next' },
-  /* 7 */ { kind: 'if', file, line: 148, column: 8, text: 'synchronising' },
-  /* 8 */ { kind: 'assign', file, line: 148, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
-  /* 9 */ { kind: 'assign', file, line: 148, column: 57, text: 'open[peer] := after', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 149, column: 8, text: 'synchronising' },
+  /* 8 */ { kind: 'assign', file, line: 149, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
+  /* 9 */ { kind: 'assign', file, line: 149, column: 63, text: 'open[peer] := after', field: 'open' },
   /* 10 */ { kind: 'if', file, line: 70, column: 8, text: 'config.wire' },
   /* 11 */ { kind: 'when', file, line: 105, column: 10, text: 'config.wire', reason: 'nothing is packed' },
   /* 12 */ { kind: 'when', file, line: 106, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
@@ -464,14 +464,14 @@ const sites: readonly Site[] = [
   /* 17 */ { kind: 'assign', file, line: 116, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
   /* 18 */ { kind: 'if', file, line: 117, column: 12, text: 'continues != 0' },
   /* 19 */ { kind: 'if', file, line: 119, column: 12, text: 'continues != 0' },
-  /* 20 */ { kind: 'assign', file, line: 154, column: 5, text: 'last := None', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 155, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 22 */ { kind: 'assign', file, line: 156, column: 5, text: 'open := open & members', field: 'open' },
-  /* 23 */ { kind: 'assign', file, line: 157, column: 5, text: 'openThen := {}', field: 'openThen' },
-  /* 24 */ { kind: 'if', file, line: 158, column: 8, text: 'config.wire' },
-  /* 25 */ { kind: 'assign', file, line: 158, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 26 */ { kind: 'assign', file, line: 162, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 27 */ { kind: 'assign', file, line: 163, column: 5, text: 'last := None', field: 'last' },
+  /* 20 */ { kind: 'assign', file, line: 155, column: 5, text: 'last := None', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 156, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 22 */ { kind: 'assign', file, line: 157, column: 5, text: 'open := open & members', field: 'open' },
+  /* 23 */ { kind: 'assign', file, line: 158, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
+  /* 24 */ { kind: 'if', file, line: 159, column: 8, text: 'config.wire' },
+  /* 25 */ { kind: 'assign', file, line: 159, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 26 */ { kind: 'assign', file, line: 163, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 27 */ { kind: 'assign', file, line: 164, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -497,7 +497,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: 'b60b022ee09a9a4c66b9529f6fc2ba073f55677e7482767b4969d71bea9b1725',
+  hash: 'ba7d9114e4b6f6047d9537b218707fed93f7205760af8322b99350c2335fe041',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -190,7 +190,7 @@ export type Body =
 
 /**
  * A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
- * (spec/totem/types.mu:111)
+ * (spec/totem/types.mu:114)
  */
 export type Mcasted = Rec & {
   readonly ring: Ring
@@ -204,13 +204,13 @@ export type Mcasted = Rec & {
 /**
  * Down: multicast this body to all members, including this node. `urgent` marks a message of service synchronisation, and all other
  * messages wait for `SyncDone`. The caller sets it, because the ring layer may already be on a later ring.
- * (spec/totem/types.mu:117)
+ * (spec/totem/types.mu:120)
  */
 export type Send = Rec & { readonly kind: 'Send'; readonly body: Body; readonly urgent: boolean }
 
 /**
  * Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`.
- * (spec/totem/types.mu:119)
+ * (spec/totem/types.mu:122)
  */
 export type SendTogether = Rec & {
   readonly kind: 'SendTogether'
@@ -220,39 +220,39 @@ export type SendTogether = Rec & {
   readonly urgent: boolean
 }
 
-/** Up: a member's message, in the ring's order. (spec/totem/types.mu:121) */
+/** Up: a member's message, in the ring's order. (spec/totem/types.mu:124) */
 export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
 
-/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:123) */
+/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:126) */
 export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/types.mu:124 */
+/** spec/totem/types.mu:127 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 /**
  * Down: every member has synchronised its services. The signal names the ring, because a later one may be installed by now.
- * (spec/totem/types.mu:126)
+ * (spec/totem/types.mu:129)
  */
 export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 
-/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:128) */
+/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:131) */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
-/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:133) */
+/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:136) */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:135) */
+/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:138) */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * Up: brackets the deliveries from packets that continue a message begun on an earlier ring. Members that lack the beginning of that
- * message discard those packets. (spec/totem/types.mu:138)
+ * message discard those packets. (spec/totem/types.mu:141)
  */
 export type Straggling = Rec & { readonly kind: 'Straggling'; readonly now: boolean }
 
 /**
  * Up: the transitional configuration, which holds the members that come from this node's old ring. It precedes each `Regular`.
- * (spec/totem/types.mu:140)
+ * (spec/totem/types.mu:143)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -260,7 +260,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/totem/types.mu:142) */
+/** Up: a ring is installed; these are its members. (spec/totem/types.mu:145) */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {

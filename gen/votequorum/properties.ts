@@ -164,7 +164,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: '55c173525dd5a7f872eb07024eaeb3b53a5158f940267050df09b931f776333f',
+  hash: '0aa4f7bd6e6522679e53b36eca17746c0dc1c85186158541cd937da8e07e12fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

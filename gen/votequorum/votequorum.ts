@@ -1698,7 +1698,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum/votequorum',
-  hash: '2595efc6d475fae0f3f924a81eddf830d64649a0e0ad1164169d04ccfda8bcaf',
+  hash: 'd9d03dc4e818c83b8fc1b3586d3689d43b935da0f2d429605508f5c281b28dc8',
   config: settings.fields,
   phases: [],
   state: rules.state,

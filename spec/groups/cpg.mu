@@ -25,7 +25,8 @@
 /// - Requests during a synchronisation wait for its end, whereas corosync makes the client try again.
 /// - The fragments of a large message enter the ring's queue together, so a new ring does not interrupt their sender.
 
-use totem/types: CpgReason, FragmentPlace, GroupPid, Ring, SyncDone, Payload, Multicast, Deliver, Transitional, Regular
+use totem/types: CpgReason, FragmentPosition, GroupPid, Ring, SyncDone, Payload, Multicast, Deliver, Transitional,
+  Regular
 use totem/sync: Turn, Activate
 
 /// A member of a group, as it is reported to clients.
@@ -279,7 +280,7 @@ machine Cpg {
   }
 
   /// Reassembles a message. A client that joined after the first fragment does not receive it.
-  routine collect(who: Process, place: FragmentPlace, body: text, bytes: int) {
+  routine collect(who: Process, place: FragmentPosition, body: text, bytes: int) {
     if who.node == self { owed := max(0, owed - bytes - overhead) }
     when who in processes else "the sender is not in the group"
     if place == FirstFragment {

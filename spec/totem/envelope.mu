@@ -42,13 +42,13 @@ signal Rekey(keys: list<int>)
 signal Draw(purpose: Purpose)
 signal Drawn(purpose: Purpose, value: Nonce)
 /// Output: the host must send a `Hello` to a peer.
-signal Greet(key: int, receiver: Node, session: Nonce, challenge: Nonce?, answer: Nonce?)
+signal SendHello as "Greet"(key: int, receiver: Node, session: Nonce, challenge: Nonce?, answer: Nonce?)
 /// Output: the host must seal the outgoing data with these values.
 signal Seal(of: Sealed)
 signal Admitted(of: Sealed)
 signal Dropped(reason: Reason)
 /// Out: a peer proved a session that it had not proved before.
-signal Acquainted(peer: Node, session: Nonce)
+signal SessionProved as "Acquainted"(peer: Node, session: Nonce)
 
 /// A sliding anti-replay window (RFC 4303, section 3.4.3). `highest` is the highest counter received, and `missing` lists the lower
 /// ones in the window that were not received.
@@ -65,7 +65,7 @@ fn admits(window: Window, width: int, counter: int): bool {
 
 /// Records an admitted counter. Counters that have left the window are pruned only when `missing` has reached `width` entries, so the
 /// list stays shorter than twice `width`.
-fn after(window: Window, width: int, counter: int): Window {
+fn withCounter(window: Window, width: int, counter: int): Window {
   let missing = window.missing
   if counter < window.highest {
     return window with { missing: [n for n in missing where n != counter] }
@@ -117,7 +117,7 @@ machine Sessions {
       Session => ignore "a node has one session"
       Challenge(peer, answer) => {
         challenges[peer] := value
-        greet(peer, answer, true)
+        sendHello(peer, answer, true)
       }
     }
   }
@@ -129,25 +129,25 @@ machine Sessions {
   // ---------------------------------------------------------------- greetings
 
   /// Sends a `Hello` with an answer, a challenge (if `asks`) or both. The same challenge is repeated until it is answered.
-  routine greet(peer: Node, answer: Nonce?, asks: bool) {
+  routine sendHello(peer: Node, answer: Nonce?, asks: bool) {
     when first(keys) is Some(key) else "there is no key to greet with"
     if asks and peer not in challenges {
       emit Draw(purpose: Challenge(peer, answer))
     } else {
       let challenge = if asks then get(challenges, peer) else None
-      emit Greet(key, receiver: peer, session, challenge, answer)
+      emit SendHello(key, receiver: peer, session, challenge, answer)
     }
   }
 
   /// Sends an unsolicited challenge. The rate limit keeps forged datagrams from causing a flood of them.
-  routine knock(peer: Node) {
+  routine sendChallenge(peer: Node) {
     when not armed(patience(peer)) else "the peer was challenged too recently"
     arm patience(peer)
-    greet(peer, None, true)
+    sendHello(peer, None, true)
   }
   ignore patience in Running because "from now on another greeting may go out"
 
-  routine acquaint(peer: Node, theirs: Nonce, challenge: Nonce?, answer: Nonce?) {
+  routine receiveHello(peer: Node, theirs: Nonce, challenge: Nonce?, answer: Nonce?) {
     if answer is Some(_) and answer == get(challenges, peer) {
       // A challenge is used up by its first answer, so it cannot prove another session later.
       challenges := challenges - { peer }
@@ -156,10 +156,10 @@ machine Sessions {
         proved[peer] := theirs
         sent[peer] := 0
         windows[peer] := unused
-        emit Acquainted(peer, session: theirs)
+        emit SessionProved(peer, session: theirs)
       }
     }
-    if challenge is Some(_) { greet(peer, challenge, get(proved, peer) != Some(theirs)) }
+    if challenge is Some(_) { sendHello(peer, challenge, get(proved, peer) != Some(theirs)) }
   }
 
   // ---------------------------------------------------------------- datagrams
@@ -168,7 +168,7 @@ machine Sessions {
     when isPeer(peer) else "no peer"
     when keys != [] else "there is no key to seal with"
     match get(proved, peer) {
-      None => knock(peer)
+      None => sendChallenge(peer)
       Some(theirs) => {
         let counter = sent[peer] + 1
         sent[peer] := counter
@@ -185,7 +185,7 @@ machine Sessions {
     } else {
       match content {
         Hello(receiver, theirs, challenge, answer) where receiver == self => {
-          acquaint(sender, theirs, challenge, answer)
+          receiveHello(sender, theirs, challenge, answer)
           emit Dropped(reason: Greeting)
         }
         Data(of) => open(sender, key, of)
@@ -199,7 +199,7 @@ machine Sessions {
   routine open(peer: Node, key: int, what: Sealed?) {
     match get(proved, peer) {
       None => {
-        knock(peer)
+        sendChallenge(peer)
         emit Dropped(reason: NotOfASession)
       }
       Some(theirs) => {
@@ -211,7 +211,7 @@ machine Sessions {
             and of.receiving == session => take(of)
           _ => {
             // The datagram may come from a new incarnation of the peer, which the challenge lets it prove.
-            knock(peer)
+            sendChallenge(peer)
             emit Dropped(reason: NotAuthentic)
           }
         }
@@ -223,7 +223,7 @@ machine Sessions {
   routine take(of: Sealed) {
     let window = windows[of.sender]
     if admits(window, config.width, of.counter) {
-      windows[of.sender] := after(window, config.width, of.counter)
+      windows[of.sender] := withCounter(window, config.width, of.counter)
       emit Admitted(of)
     } else {
       emit Dropped(reason: SentAgain)

@@ -65,18 +65,19 @@ fn ahead(seq: int, base: int, numbers: int): int = (seq - base + numbers div 2) 
 
 fn isNew(seen: Seen, n: int): bool = n > seen.newest or exists gap in seen.gaps: gap.low <= n and n <= gap.high
 
-fn latest(gaps: list<Gap>): list<Gap> = if size(gaps) > 2 * mostGaps then drop(gaps, size(gaps) - mostGaps) else gaps
+fn newestGaps(gaps: list<Gap>): list<Gap> =
+  if size(gaps) > 2 * mostGaps then drop(gaps, size(gaps) - mostGaps) else gaps
 
 /// Advances the window to `n`, and records all numbers passed as a gap.
-fn skipped(seen: Seen, n: int): Seen = Seen(newest: n, gaps: latest(append(seen.gaps, Gap(seen.newest + 1, n))))
+fn withGapUpTo(seen: Seen, n: int): Seen = Seen(newest: n, gaps: newestGaps(append(seen.gaps, Gap(seen.newest + 1, n))))
 
 /// Records the receipt of the new number `n`.
-fn marked(seen: Seen, n: int): Seen {
+fn withReceived(seen: Seen, n: int): Seen {
   if n == seen.newest + 1 { return seen with { newest: n } }
-  if n > seen.newest { return skipped(seen, n - 1) with { newest: n } }
+  if n > seen.newest { return withGapUpTo(seen, n - 1) with { newest: n } }
   let below = [Gap(gap.low, min(gap.high, n - 1)) for gap in seen.gaps where gap.low < n]
   let above = [Gap(max(gap.low, n + 1), gap.high) for gap in seen.gaps where gap.high > n]
-  return seen with { gaps: latest(below + above) }
+  return seen with { gaps: newestGaps(below + above) }
 }
 
 // ------------------------------------------------------------------ links
@@ -112,12 +113,12 @@ machine Links {
   }
   state {
     /// The value of `clock` at process start. Pongs to an earlier incarnation do not count.
-    born: int = 0
+    startStamp as "born": int = 0
     seq: int = 0
     health: map<Path, Health> = {}
     /// By peer: the links that are up, the one to take next first.
     usable: map<Node, list<int>> = {}
-    heard: map<Node, Heartbeat> = {}
+    lastPing as "heard": map<Node, Heartbeat> = {}
     windows: map<Node, Seen> = {}
     udpu: set<Node> = {}
   }
@@ -129,9 +130,9 @@ machine Links {
 
   /// Returns the wait for one pong. It counts from the ping, not from the last pong, so that a node that was itself delayed does not
   /// take the link down.
-  fn patience(options: LinkOptions): duration =
+  fn pongTimeout(options: LinkOptions): duration =
     max(options.timeout - options.interval, options.timeout div 2) div config.tries
-  fn healthOf(path: Path): Health = get(health, path) ?? Health(pongs: 0, answered: born, misses: 0)
+  fn healthOf(path: Path): Health = get(health, path) ?? Health(pongs: 0, answered: startStamp, misses: 0)
   fn linksTo(peer: Node): list<int> = get(usable, peer) ?? []
   fn isUp(path: Path): bool = path.link in linksTo(path.peer)
   fn isConfigured(path: Path): bool = path.peer in config.peers and path.link in config.links
@@ -139,7 +140,7 @@ machine Links {
   fn ranked(links: list<int>): list<int> = [link for link in links by link - 8 * config.links[link].priority]
 
   on start {
-    born := clock
+    startStamp := clock
     for link in keys(config.links) { heartbeat(link) }
   }
   on beat(link) {
@@ -156,7 +157,7 @@ machine Links {
     health := { path: known for path, known in health where isConfigured(path) }
     for peer, links in usable {
       for link in links {
-        if not isConfigured(Path(peer, link)) { lower(Path(peer, link)) }
+        if not isConfigured(Path(peer, link)) { markDown(Path(peer, link)) }
       }
     }
     usable := { peer: ranked(links) for peer, links in usable }
@@ -170,7 +171,7 @@ machine Links {
   routine ping(path: Path, timed: bool) {
     clock := clock + 1
     emit SendPing(path, stamp: clock, seq, timed)
-    if not armed(pong(path)) { arm pong(path) for patience(config.links[path.link]) }
+    if not armed(pong(path)) { arm pong(path) for pongTimeout(config.links[path.link]) }
   }
 
   on GotPong(path, stamp) {
@@ -181,7 +182,7 @@ machine Links {
       let enough = config.links[path.link].pongCount + 1
       health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)
       cancel pong(path)
-      if health[path].pongs == enough { raise(path) }
+      if health[path].pongs == enough { markUp(path) }
     }
   }
 
@@ -194,21 +195,21 @@ machine Links {
       if isUp(path) {
         ping(path, true)
       } else {
-        arm pong(path) for patience(config.links[path.link])
+        arm pong(path) for pongTimeout(config.links[path.link])
       }
     } else {
       health[path] := Health(pongs: 0, answered: clock, misses: 0)
-      lower(path)
+      markDown(path)
     }
   }
 
-  routine raise(path: Path) {
+  routine markUp(path: Path) {
     when not isUp(path) else "it is up already"
     usable[path.peer] := ranked(append(linksTo(path.peer), path.link))
     udpu := udpu - { path.peer }
     emit LinkUp(path)
   }
-  routine lower(path: Path) {
+  routine markDown(path: Path) {
     when isUp(path) else "it is down already"
     usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]
     emit LinkDown(path)
@@ -217,14 +218,14 @@ machine Links {
   on GotPing(path, stamp, seq: theirs) {
     emit SendPong(path, stamp)
     let peer = path.peer
-    when not armed(trust(peer)) or stamp > heard[peer].stamp else "the ping is older than the peer's last one"
-    if countsAnew(peer, theirs) {
+    when not armed(trust(peer)) or stamp > lastPing[peer].stamp else "the ping is older than the peer's last one"
+    if hasRestarted(peer, theirs) {
       windows[peer] := Seen(newest: theirs, gaps: [])
       emit Renumbered(peer)
     } else if lead(peer, theirs) >= config.stride {
-      windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))
+      windows[peer] := withGapUpTo(windows[peer], windows[peer].newest + lead(peer, theirs))
     }
-    heard[peer] := Heartbeat(stamp, seq: theirs)
+    lastPing[peer] := Heartbeat(stamp, seq: theirs)
     arm trust(peer)
   }
   ignore trust because "the timer is only read with armed()"
@@ -232,10 +233,10 @@ machine Links {
   fn lead(peer: Node, theirs: int): int = ahead(theirs, windows[peer].newest, config.numbers)
 
   /// Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards.
-  fn countsAnew(peer: Node, theirs: int): bool {
+  fn hasRestarted(peer: Node, theirs: int): bool {
     if peer not in windows or lead(peer, theirs) < -config.stride { return true }
-    if peer not in heard { return false }
-    let before = heard[peer].seq
+    if peer not in lastPing { return false }
+    let before = lastPing[peer].seq
     return if theirs == 0 then before != 0 else ahead(theirs, before, config.numbers) < 0
   }
 
@@ -264,13 +265,13 @@ machine Links {
       emit Discarded(reason: Unreachable)
     } else {
       if peer not in windows {
-        windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)
+        windows[peer] := withGapUpTo(Seen(newest: theirs - config.stride, gaps: []), theirs)
       }
       let n = windows[peer].newest + lead(peer, theirs)
       if isNew(windows[peer], n) {
-        windows[peer] := marked(windows[peer], n)
+        windows[peer] := withReceived(windows[peer], n)
         // The peer has the link up and expects a reply, so this node brings it up too (as libknet does since 1.27).
-        if linksTo(peer) == [] { raise(path) }
+        if linksTo(peer) == [] { markUp(path) }
         emit Accepted
       } else {
         emit Discarded(reason: Duplicate)

@@ -18,14 +18,14 @@ use totem/types: Ring, Multicast, Deliver, Regular, SyncDone
 /// Up: this service must now multicast its state.
 signal Turn(service: int)
 /// Up: replaces `Turn` in an abstract membership that has no list of services. This member must now multicast its state.
-signal Speak
+signal SyncTurn as "Speak"
 /// Up: every member has finished this service's turn, so the service applies the state that it received.
 signal Activate(service: int)
 /// Down: on this ring, the service's turn must not end before its `Release`. A service may emit this before or during its turn.
 signal Hold(service: int)
 signal Release(service: int)
 /// Internal: the service has queued the messages of its turn.
-signal Said
+signal TurnQueued as "Said"
 
 machine Sync {
   config {
@@ -87,22 +87,22 @@ machine Sync {
       emit SyncDone(ring)
     } else {
       emit Turn(service: turns[0])
-      emit Said
+      emit TurnQueued
     }
   }
 
   /// The barrier is queued after the service's own messages.
-  on Said in Turning {
+  on TurnQueued in Turning {
     when turns[0] not in held else "the service is not done yet"
     emit Multicast(payload: Barrier(ring))
   }
-  ignore Said in Idle, Building because "a new ring came in between"
+  ignore TurnQueued in Idle, Building because "a new ring came in between"
 
   on Hold(service) { held := held + { service } }
   on Release(service) {
     when service in held else "the service is not held"
     held := held - { service }
     // If the service's turn has not begun, no barrier is due yet.
-    if turns != [] and turns[0] == service { emit Said }
+    if turns != [] and turns[0] == service { emit TurnQueued }
   }
 }

@@ -13,9 +13,9 @@
 ///
 /// Not modelled: Totem's group names, which appear only in the encoding.
 
-use totem/evs: Sequenced
-use totem/types: Body, Send, SendTogether, Delivered, Moved, Installed, SyncDone, Multicast, Deliver, Straggling,
-  Transitional, Regular, Payload, Bytes
+use totem/evs/messages: Sequenced
+use totem/types: Body, Send, SendTogether, Delivered, TransitionalInstalled, Installed, SyncDone, Multicast, Deliver,
+  Straggling, Transitional, Regular, Payload, Bytes
 
 /// Encodes a service's message, preceded by its group names.
 extern fn encoded(payload: Payload): Bytes
@@ -31,13 +31,13 @@ extern fn joined(parts: list<Bytes>): Bytes
 type Assembly = { parts: list<Bytes>, bytes: int, next: int, skipping: bool }
 
 /// The largest message in bytes, including its group names. Reassembly discards a longer one.
-const largest: int = 1_114_112
+const maxMessageBytes: int = 1_114_112
 
-fn begun(next: int, skipping: bool): Assembly = Assembly(parts: [], bytes: 0, next: next, skipping: skipping)
+fn emptyAssembly(next: int, skipping: bool): Assembly = Assembly(parts: [], bytes: 0, next: next, skipping: skipping)
 
 /// Returns the bytes available in a packet for pieces and their length fields. It subtracts the packet header and two multicast
 /// headers, since recovery encapsulates one multicast in another.
-fn room(netmtu: int): int = netmtu - 2 * 45 - 8
+fn packetCapacity(netmtu: int): int = netmtu - 2 * 45 - 8
 
 /// A packet whose last piece is complete: its pieces, its continuation number, and the size of the pieces with their length fields.
 type Packed = { pieces: list<Bytes>, continues: int, bytes: int }
@@ -55,7 +55,7 @@ machine Totempg {
     fragment: int = 0
     /// The partly received messages, by sender. Those received during service synchronisation are kept separately.
     open: map<Node, Assembly> = {}
-    openThen: map<Node, Assembly> = {}
+    openDuringSync as "openThen": map<Node, Assembly> = {}
     synchronising: bool = true
     /// Members whose next packet may continue a message of an earlier ring. All members see the same packets, so they agree on this
     /// set.
@@ -76,10 +76,10 @@ machine Totempg {
 
   /// Adds a message to the open packet if it fits. Otherwise it sends one new packet, or several that are chained by fragment numbers.
   routine sendBytes(message: Bytes) {
-    let most = room(config.netmtu) - 2
+    let most = packetCapacity(config.netmtu) - 2
     let size = sizeOf(message)
     match last {
-      Some(open) where open.bytes + 2 + size <= room(config.netmtu) => {
+      Some(open) where open.bytes + 2 + size <= packetCapacity(config.netmtu) => {
         let both = Packed(append(open.pieces, message), open.continues, open.bytes + 2 + size)
         emit SendTogether(before: body(open), alone: Packet([message], 0, 0), both: body(both), urgent: synchronising)
         last := Some(both)
@@ -126,14 +126,14 @@ machine Totempg {
   /// Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
   /// the sender's next packets too, until one has a `goesOn` of at most 1.
   routine assemble(peer: Node, pieces: list<Bytes>, goesOn: int, continues: int) {
-    let known = get(if synchronising then openThen else open, peer)
+    let known = get(if synchronising then openDuringSync else open, peer)
     // A sender that restarted in the middle of a message may be a member of both rings, and never sends the rest.
-    let before = if continues == 0 then begun(0, false) else known ?? begun(0, false)
+    let before = if continues == 0 then emptyAssembly(0, false) else known ?? emptyAssembly(0, false)
     var after = before
     if before.skipping {
-      after := begun(0, goesOn > 1)
+      after := emptyAssembly(0, goesOn > 1)
     } else if continues != before.next {
-      after := begun(0, goesOn != 0)
+      after := emptyAssembly(0, goesOn != 0)
     } else {
       let whole = if goesOn == 0 then pieces else take(pieces, size(pieces) - 1)
       for i in indices(whole) {
@@ -141,20 +141,21 @@ machine Totempg {
         for payload in decoded(message) { emit Deliver(payload, from: peer) }
       }
       let rest = if goesOn == 0 then [] else drop(pieces, size(pieces) - 1)
-      let held = if whole == [] then before else begun(0, false)
+      let held = if whole == [] then before else emptyAssembly(0, false)
       let bytes = held.bytes + sum([sizeOf(one) for one in rest])
-      after := if bytes > largest then begun(0, true) else Assembly(held.parts + rest, bytes, goesOn, false)
+      after :=
+        if bytes > maxMessageBytes then emptyAssembly(0, true) else Assembly(held.parts + rest, bytes, goesOn, false)
     }
-    if synchronising { openThen[peer] := after } else { open[peer] := after }
+    if synchronising { openDuringSync[peer] := after } else { open[peer] := after }
   }
 
-  on Moved(ring, members) { emit Transitional(ring, members) }
+  on TransitionalInstalled(ring, members) { emit Transitional(ring, members) }
   /// The ring emits this after the last message of the old ring.
   on Installed(ring: installed, members) {
     last := None
     synchronising := true
     open := open & members
-    openThen := {}
+    openDuringSync := {}
     if config.wire { straggling := members }
     emit Regular(ring: installed, members)
   }

@@ -22,7 +22,7 @@ type Change = ExpectedVotes(votes: int) | NodeVotes(votes: int) | WaitForAllCanc
 type CpgReason = ByJoin | ByLeave | NodeDown | NodeUp | ProcDown
 /// A process of the sender's node. Names of groups and bodies of messages are bytes, one character below U+0100 for each.
 type GroupPid = { group: text, pid: int }
-type FragmentPlace = FirstFragment | NextFragment | LastFragment
+type FragmentPosition as "FragmentPlace" = FirstFragment | NextFragment | LastFragment
 
 // ------------------------------------------------------------------ virtual synchrony
 
@@ -89,12 +89,12 @@ type Payload =
   | Downlist(before: int, left: set<Node>)
   | JoinList(processes: set<GroupPid>)
   | GroupMcast(group: text, pid: int, body: text, size: int)
-  | GroupFragment(group: text, pid: int, place: FragmentPlace, body: text, size: int)
+  | GroupFragment(group: text, pid: int, place: FragmentPosition, body: text, size: int)
   | FilterMcast(group: text, message: GroupMessage)
   | ReloadConfig
   | ActivateCrypto
   | Note(id: int)
-  | GroupFragmentOf(whole: int, group: text, pid: int, place: FragmentPlace, body: text, size: int)
+  | GroupFragmentOf(whole: int, group: text, pid: int, place: FragmentPosition, body: text, size: int)
   | KillNode(node: Node, reason: text)
   | ShutdownNode
 
@@ -105,10 +105,13 @@ opaque Bytes
 ///
 /// A packet's first and last pieces may be fragments. `goesOn` (corosync's `fragmented`) is non-zero if the last piece continues in
 /// the sender's next packet, whose `continues` (corosync's `continuation`) then has the same value.
-type Body = Plain(payload: Payload) | Packet(pieces: list<Bytes>, goesOn: int, continues: int) | Old(of: Mcasted)
+type Body =
+  | Plain(payload: Payload)
+  | Packet(pieces: list<Bytes>, goesOn: int, continues: int)
+  | Old(of: SequencedMessage)
 
 /// A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
-type Mcasted = { ring: Ring, seq: int, ordinal: int, from: Node, safe: bool, body: Body }
+type SequencedMessage as "Mcasted" = { ring: Ring, seq: int, ordinal: int, from: Node, safe: bool, body: Body }
 
 // ------------------------------------------------------------------ between the ring and the groups above it
 
@@ -118,9 +121,9 @@ signal Send(body: Body, urgent: bool)
 /// Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`.
 signal SendTogether(before: Body, alone: Body, both: Body, urgent: bool)
 /// Up: a member's message, in the ring's order.
-signal Delivered(of: Mcasted)
+signal Delivered(of: SequencedMessage)
 /// Up: the transitional configuration, and the regular one.
-signal Moved(ring: Ring, members: set<Node>)
+signal TransitionalInstalled as "Moved"(ring: Ring, members: set<Node>)
 signal Installed(ring: Ring, members: set<Node>)
 /// Down: every member has synchronised its services. The signal names the ring, because a later one may be installed by now.
 signal SyncDone(ring: Ring)

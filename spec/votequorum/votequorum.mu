@@ -27,7 +27,7 @@
 /// information is not carried.
 
 use totem/types: Ring, Flag, Multicast, Deliver, Regular, Leave
-use totem/sync: Turn, Speak, Activate
+use totem/sync: Turn, SyncTurn, Activate
 use votequorum/messages: TieBreaker, Device, Settings, Promises, NodeRecord, RingQuorum, VoteCount, QuorumChanged,
   QuorumReported, NodeListChanged, ExpectedVotesChanged, nodelistVotes, membersOf, votesOf, votesOfDevice, expectedOf,
   deviceFits, Speaking
@@ -313,7 +313,7 @@ machine Votequorum {
     if registered() and DeviceAlive in mine().flags { awaitDevice() }
     if config.speaking == AtOnce { sendSyncMessages() }
   }
-  on Speak {
+  on SyncTurn {
     when config.speaking == InTurn else "this node does not wait for Speak"
     sendSyncMessages()
   }

@@ -1,4 +1,5 @@
-import type { CommitToken, Entry, EvsState } from '../../../gen/totem/evs.ts'
+import type { CommitToken, Entry } from '../../../gen/totem/evs/messages.ts'
+import type { EvsState } from '../../../gen/totem/evs.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { alter } from '../../../src/core/ops.ts'
 import { rec, same, setOf } from '../../../src/core/value.ts'

@@ -1,4 +1,5 @@
-import type { CommitToken, EvsState, Join } from '../../../gen/totem/evs.ts'
+import type { CommitToken, Join } from '../../../gen/totem/evs/messages.ts'
+import type { EvsState } from '../../../gen/totem/evs.ts'
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import type { RingDatagram } from '../captures/decode.ts'
 import { fromCommitToken } from './from-commit-token.ts'

@@ -1,4 +1,4 @@
-import type { CommitToken, Join, MergeDetect } from '../../../gen/totem/evs.ts'
+import type { CommitToken, Join, MergeDetect } from '../../../gen/totem/evs/messages.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
 import { type Hypothesis, type Shadow, started, step } from './shadow.ts'

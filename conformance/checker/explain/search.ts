@@ -1,4 +1,4 @@
-import type { Join, Token } from '../../../gen/totem/evs.ts'
+import type { Join, Token } from '../../../gen/totem/evs/messages.ts'
 import type { Body, Mcasted } from '../../../gen/totem/types.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '5566c9fb9eb1be840f9abb1a91906f924c8f61fb2d75e1949c19e16f914367d9',
+  hash: '13d3696547b16e4aa8bcc7bc4d0b8286caee6e84a5998bd5359284b6980ec742',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd3fb9c0c912291398148e72efce21f4d2bc1d282f52de8218633986d1a370051',
+  hash: 'aa98ff67c1d8483cfe14d81327e4e7cc7c9453818988581ae47eae7eb2ca92fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

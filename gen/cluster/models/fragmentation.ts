@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f89271c5c411640dec8af544658861962d33d008b97993968cdb54d0b7815c45',
+  hash: 'f316307d962975b2a3e92a53a209d7f54db5b44cba1ea8e4c76ede6c3af81e95',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '3a365cb04f472951c9fd56526e8b19e9e88358dd0233393d508e871a7963f7fb',
+  hash: '24578fcb604716c119832b18dd19cf7688d738c7c5dea01bf7aac619e0f6a9cc',
   config: settings.fields,
   phases: [],
   state: rules.state,

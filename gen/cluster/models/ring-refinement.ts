@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '8f479de64428a779b6596c58206db1c3d4ff055a5d0ecf5b9b754f360fa2c822',
+  hash: 'be9a7b78884d1c1d6b162f792560e467b9616cdfc573b3d4d1f7caa2aa25931e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '11420ccc6e203d2d32f7d200b12f80d28ad6993da6aedcf1b8b74af4f49bc6e5',
+  hash: 'b97ce6a4e3dc54ae19845acaa23391b5be00aa870f30156f5fbd5618d468b370',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -363,7 +363,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'corosync/models/cfg',
-  hash: '366698b632f05133b5385c07c07f3fe9f797649103e933a56fe388620db6475d',
+  hash: 'a75e7d110174adc2d3e05dda4325f987c6f87500977b0d9fceaff6409030eb6a',
   config: settings.fields,
   phases: [],
   state: rules.state,

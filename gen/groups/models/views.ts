@@ -176,7 +176,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: '1c9145e1adb52f60d4d4148e003844a65657d1d406140326c11c3b31811686dd',
+  hash: '0d5f6752e9838948d0e21695ac48efac2d44c9e314b76d105ebd28c9be9c912c',
   config: settings.fields,
   phases: [],
   state: rules.state,

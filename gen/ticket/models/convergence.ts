@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '807e8518290161b5118d65f2352fc1fd95f3b82b0b3610076d6ac2a99b2d8aa6',
+  hash: '313af90b67d23c4a79bb318a5eaf6b42b24c004728c961be9f8c90f73abbf59d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'cd08df17af63561f9b402cbadf35726d66fa9e12d569662970a7a63fc69b0d96',
+  hash: 'f4fbedef21126587cd60b2c9774a22cfe7df59b86d6b676e60584c5e99efc4ac',
   config: settings.fields,
   phases: [],
   state: rules.state,

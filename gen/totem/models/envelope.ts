@@ -238,7 +238,7 @@ export const Wiretap: Machine<WiretapConfig, WiretapState, {
   kind: 'machine',
   name: 'Wiretap',
   module: 'totem/models/envelope',
-  hash: '60c273777c1113582a8f04feb01ec964e5ccaccf03101d2e27a7577b40ea6b6c',
+  hash: 'b3c991f1c662390ac596fc0b1c4afdd4bb013f66edc62c42cc1aecc42ea2fa15',
   config: settingsOfWiretap.fields,
   phases: [],
   state: rulesOfWiretap.state,
@@ -337,7 +337,7 @@ export const Chance: Machine<ChanceConfig, ChanceState, { hears: Draw, emits: Dr
   kind: 'machine',
   name: 'Chance',
   module: 'totem/models/envelope',
-  hash: '3f146379025c514c688e173ea382ea30d3444267827c71f631acb31cf715d561',
+  hash: 'dca1f31f1be2a73de6acce9de466f24d52242cb641ca57810b7413bae467de54',
   config: settingsOfChance.fields,
   phases: [],
   state: rulesOfChance.state,
@@ -511,7 +511,7 @@ const sitesOfPromises: readonly Site[] = [
   /* 17 */ { kind: 'assert', file, line: 112, column: 27, text: 'exists a in admitted: overtook(a, of)' },
   /* 18 */ { kind: 'assert', file, line: 114, column: 37, text: 'reason != SentAgain' },
   /* 19 */ { kind: 'assign', file, line: 116, column: 5, text: 'arrived := arrived - { node }', field: 'arrived' },
-  /* 20 */ { kind: 'assert', file, line: 119, column: 49, text: 'receiver != node' },
+  /* 20 */ { kind: 'assert', file, line: 119, column: 53, text: 'receiver != node' },
 ]
 
 const rulesOfPromises: Rules<PromisesConfig, PromisesState> = {
@@ -536,7 +536,7 @@ export const Promises: Machine<PromisesConfig, PromisesState> = {
   kind: 'monitor',
   name: 'Promises',
   module: 'totem/models/envelope',
-  hash: 'bf43f7450453f6e5f33b347377d5fece68508f42036e58c7ad5a5ffed3bc3f81',
+  hash: '096b2421e89a9869040986a076002a273b28f821e05cf1dbc5cd7ffe4b7293b4',
   config: settingsOfPromises.fields,
   phases: [],
   state: rulesOfPromises.state,
@@ -643,7 +643,7 @@ export const Patience: Machine<PatienceConfig, PatienceState> = {
   kind: 'monitor',
   name: 'Patience',
   module: 'totem/models/envelope',
-  hash: '4d5a25f051790f74d8f25f2fb1a612895b215c8c70a3da375aae203bdaf7adf8',
+  hash: 'a65c078a4ad92f8a47c5289f2e1091b49464e489267c9da792ef41b8e8c69f7a',
   config: settingsOfPatience.fields,
   phases: [],
   state: rulesOfPatience.state,
@@ -735,7 +735,7 @@ const settingsOfInsistent: Settings<InsistentConfig> = {
 const sitesOfInsistent: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 221, column: 8, text: 'purpose is Session' },
   /* 1 */ { kind: 'assign', file, line: 221, column: 29, text: 'own := value', field: 'own' },
-  /* 2 */ { kind: 'assign', file, line: 223, column: 42, text: 'known[peer] := theirs', field: 'known' },
+  /* 2 */ { kind: 'assign', file, line: 223, column: 45, text: 'known[peer] := theirs', field: 'known' },
 ]
 
 const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
@@ -760,7 +760,7 @@ export const Insistent: Machine<InsistentConfig, InsistentState, {
   kind: 'machine',
   name: 'Insistent',
   module: 'totem/models/envelope',
-  hash: '48c83b65de2506c3cec07924cc97e93c73022c01aacc5801adea8167733fe63d',
+  hash: '0e2eaa41e6bc2d077d2e6594d77e023cfdbca8128d87c742df57d847bdaa999d',
   config: settingsOfInsistent.fields,
   phases: [],
   state: rulesOfInsistent.state,

@@ -34,7 +34,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Sequenced, SequencedShape } from '../../totem/evs.ts'
+import { type Sequenced, SequencedShape } from '../../totem/evs/messages.ts'
 import {
   type Body,
   type Delivered,
@@ -62,18 +62,18 @@ import {
 const file = 'spec/totem/models/evs-order.mu'
 const { int } = partialOps(file)
 
-/** Input from the environment: this node multicasts a message. (spec/totem/models/evs-order.mu:10) */
+/** Input from the environment: this node multicasts a message. (spec/totem/models/evs-order.mu:11) */
 export type Say = Rec & { readonly kind: 'Say' }
 
-/** Identifies a message by its ring and sequence number. (spec/totem/models/evs-order.mu:33) */
+/** Identifies a message by its ring and sequence number. (spec/totem/models/evs-order.mu:34) */
 export type Place = Rec & { readonly ring: Ring; readonly seq: number }
 
-/** Two regular configurations with a transitional one between them. (spec/totem/models/evs-order.mu:35) */
+/** Two regular configurations with a transitional one between them. (spec/totem/models/evs-order.mu:36) */
 export type Passage = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
 
 /**
  * The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
- * (spec/totem/models/evs-order.mu:37)
+ * (spec/totem/models/evs-order.mu:38)
  */
 export type Heard = Rec & { readonly all: List<Place>; readonly regular: number }
 
@@ -153,11 +153,11 @@ function reactOfTalker(name: string): Reaction<TalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:21 */
+/** spec/totem/models/evs-order.mu:22 */
 function onSay(x: TalkerWork): void {
   const { state } = x
   if (!x.asked(0, state.together)) return x.refuse(0) // it waits for the others
-  state.said = x.wrote(1, int(state.said + 1, '23:13'))
+  state.said = x.wrote(1, int(state.said + 1, '24:13'))
   x.emit(Send$({
     kind: 'Send',
     body: Plain$({ kind: 'Plain', payload: Note$({ kind: 'Note', id: state.said }) }),
@@ -165,7 +165,7 @@ function onSay(x: TalkerWork): void {
   }))
 }
 
-/** spec/totem/models/evs-order.mu:26 */
+/** spec/totem/models/evs-order.mu:27 */
 function onInstalled(x: TalkerWork, { ring, members }: Installed): void {
   const { config, state } = x
   state.together = x.wrote(2, same(members, config.all))
@@ -181,9 +181,9 @@ const settingsOfTalker: Settings<TalkerConfig> = {
 }
 
 const sitesOfTalker: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 22, column: 10, text: 'together', reason: 'it waits for the others' },
-  /* 1 */ { kind: 'assign', file, line: 23, column: 5, text: 'said := said + 1', field: 'said' },
-  /* 2 */ { kind: 'assign', file, line: 27, column: 5, text: 'together := members == config.all', field: 'together' },
+  /* 0 */ { kind: 'when', file, line: 23, column: 10, text: 'together', reason: 'it waits for the others' },
+  /* 1 */ { kind: 'assign', file, line: 24, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 2 */ { kind: 'assign', file, line: 28, column: 5, text: 'together := members == config.all', field: 'together' },
 ]
 
 const rulesOfTalker: Rules<TalkerConfig, TalkerState> = {
@@ -198,7 +198,7 @@ const rulesOfTalker: Rules<TalkerConfig, TalkerState> = {
 
 /**
  * A service that multicasts on request once its ring has all members. It has no state to synchronise.
- * (spec/totem/models/evs-order.mu:13)
+ * (spec/totem/models/evs-order.mu:14)
  */
 export const Talker: Machine<TalkerConfig, TalkerState, {
   hears: Say | Installed,
@@ -208,7 +208,7 @@ export const Talker: Machine<TalkerConfig, TalkerState, {
   kind: 'machine',
   name: 'Talker',
   module: 'totem/models/evs-order',
-  hash: '394a928e20276575389439e00babc5b56b633262c089c354c35e24b25249efb3',
+  hash: 'f40b3c404d1b7e2fe8c8d8eed02fccde789d8e3dec0bdaf9da7455897c485d05',
   config: settingsOfTalker.fields,
   phases: [],
   state: rulesOfTalker.state,
@@ -287,7 +287,7 @@ function reactOfExtendedSynchrony(name: string): Reaction<ExtendedSynchronyWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:55 */
+/** spec/totem/models/evs-order.mu:56 */
 function onSequenced(x: ExtendedSynchronyWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
   const place = Place$({ ring: of2.ring, seq: of2.seq })
@@ -295,7 +295,7 @@ function onSequenced(x: ExtendedSynchronyWork, { of: of2 }: Sequenced, node: Nod
   state.placed = x.wrote(1, put(state.placed, place, of2))
 }
 
-/** spec/totem/models/evs-order.mu:61 */
+/** spec/totem/models/evs-order.mu:62 */
 function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   const place = Place$({ ring: of2.ring, seq: of2.seq })
@@ -318,14 +318,14 @@ function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: Nod
   }
 }
 
-/** spec/totem/models/evs-order.mu:76 */
+/** spec/totem/models/evs-order.mu:77 */
 function onMoved(x: ExtendedSynchronyWork, { members }: Moved, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(10, put(state.came, node, members))
   state.regularly = x.wrote(11, put(state.regularly, node, size(get(state.told, node) ?? List.of<Place>())))
 }
 
-/** spec/totem/models/evs-order.mu:81 */
+/** spec/totem/models/evs-order.mu:82 */
 function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const before2 = get(state.told, node) ?? List.of<Place>()
@@ -363,7 +363,7 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
   state.safely = x.wrote(24, only(state.safely, p6 => has(rings, p6.ring)))
 }
 
-/** spec/totem/models/evs-order.mu:110 */
+/** spec/totem/models/evs-order.mu:111 */
 function onCrash(x: ExtendedSynchronyWork, node: NodeId): void {
   const { state } = x
   state.regular = x.wrote(25, dropKeys(state.regular, setOf<NodeId>([node])))
@@ -379,35 +379,35 @@ const settingsOfExtendedSynchrony: Settings<ExtendedSynchronyConfig> = {
 }
 
 const sitesOfExtendedSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 57, column: 22, text: 'get(placed, place) ?? of == of' },
-  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'placed[place] := of', field: 'placed' },
-  /* 2 */ { kind: 'assert', file, line: 64, column: 21, text: 'get(placed, place) == Some(of)' },
-  /* 3 */ { kind: 'assert', file, line: 65, column: 29, text: 'get(regular, node) == Some(of.ring)' },
-  /* 4 */ { kind: 'assert', file, line: 66, column: 18, text: 'place not in before' },
-  /* 5 */ { kind: 'assert', file, line: 67, column: 21, text: 'no p in toSet(before): p.seq > place.seq' },
-  /* 6 */ { kind: 'assert', file, line: 70, column: 7, text: 'node in came or forall p, m in placed: p.ring == of.ring and p.seq < of.seq implies m.body is Old(_) or p in before' },
-  /* 7 */ { kind: 'assign', file, line: 72, column: 5, text: 'told[node] := append(before, place)', field: 'told' },
-  /* 8 */ { kind: 'if', file, line: 73, column: 8, text: 'of.safe and node not in came' },
-  /* 9 */ { kind: 'assign', file, line: 73, column: 39, text: 'safely := safely + { place }', field: 'safely' },
-  /* 10 */ { kind: 'assign', file, line: 77, column: 5, text: 'came[node] := members', field: 'came' },
-  /* 11 */ { kind: 'assign', file, line: 78, column: 5, text: 'regularly[node] := size(get(told, node) ?? [])', field: 'regularly' },
-  /* 12 */ { kind: 'assert', file, line: 87, column: 9, text: 'forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before' },
-  /* 13 */ { kind: 'assert', file, line: 90, column: 26, text: 'forall p in safely: p.ring == old implies p in before' },
-  /* 14 */ { kind: 'assert', file, line: 93, column: 22, text: 'get(passages, passage) ?? heard == heard' },
-  /* 15 */ { kind: 'assign', file, line: 94, column: 7, text: 'passages[passage] := heard', field: 'passages' },
-  /* 16 */ { kind: 'assert', file, line: 95, column: 26, text: 'node in along' },
-  /* 17 */ { kind: 'assert', file, line: 97, column: 9, text: 'no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along' },
-  /* 18 */ { kind: 'assign', file, line: 99, column: 5, text: 'regular[node] := ring', field: 'regular' },
-  /* 19 */ { kind: 'assign', file, line: 100, column: 5, text: 'came := came - { node }', field: 'came' },
-  /* 20 */ { kind: 'assign', file, line: 101, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
-  /* 21 */ { kind: 'assign', file, line: 102, column: 5, text: 'told[node] := []', field: 'told' },
-  /* 22 */ { kind: 'assign', file, line: 105, column: 5, text: 'placed := { p: m for p, m in placed where p.ring in rings }', field: 'placed' },
-  /* 23 */ { kind: 'assign', file, line: 106, column: 5, text: 'passages := { p: b for p, b in passages where p.new in rings or p.old in rings }', field: 'passages' },
-  /* 24 */ { kind: 'assign', file, line: 107, column: 5, text: 'safely := { p for p in safely where p.ring in rings }', field: 'safely' },
-  /* 25 */ { kind: 'assign', file, line: 111, column: 5, text: 'regular := regular - { node }', field: 'regular' },
-  /* 26 */ { kind: 'assign', file, line: 112, column: 5, text: 'came := came - { node }', field: 'came' },
-  /* 27 */ { kind: 'assign', file, line: 113, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
-  /* 28 */ { kind: 'assign', file, line: 114, column: 5, text: 'told := told - { node }', field: 'told' },
+  /* 0 */ { kind: 'assert', file, line: 58, column: 22, text: 'get(sequenced, place) ?? of == of' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'sequenced[place] := of', field: 'placed' },
+  /* 2 */ { kind: 'assert', file, line: 65, column: 21, text: 'get(sequenced, place) == Some(of)' },
+  /* 3 */ { kind: 'assert', file, line: 66, column: 29, text: 'get(regular, node) == Some(of.ring)' },
+  /* 4 */ { kind: 'assert', file, line: 67, column: 18, text: 'place not in before' },
+  /* 5 */ { kind: 'assert', file, line: 68, column: 21, text: 'no p in toSet(before): p.seq > place.seq' },
+  /* 6 */ { kind: 'assert', file, line: 71, column: 7, text: 'node in transitionalAt or forall p, m in sequenced: p.ring == of.ring and p.seq < of.seq implies m.body is Old(_) or p in before' },
+  /* 7 */ { kind: 'assign', file, line: 73, column: 5, text: 'deliveredAt[node] := append(before, place)', field: 'told' },
+  /* 8 */ { kind: 'if', file, line: 74, column: 8, text: 'of.safe and node not in transitionalAt' },
+  /* 9 */ { kind: 'assign', file, line: 74, column: 49, text: 'safely := safely + { place }', field: 'safely' },
+  /* 10 */ { kind: 'assign', file, line: 78, column: 5, text: 'transitionalAt[node] := members', field: 'came' },
+  /* 11 */ { kind: 'assign', file, line: 79, column: 5, text: 'regularly[node] := size(get(deliveredAt, node) ?? [])', field: 'regularly' },
+  /* 12 */ { kind: 'assert', file, line: 88, column: 9, text: 'forall p, m in sequenced: p.ring == old and m.from == node implies m.body is Old(_) or p in before' },
+  /* 13 */ { kind: 'assert', file, line: 91, column: 26, text: 'forall p in safely: p.ring == old implies p in before' },
+  /* 14 */ { kind: 'assert', file, line: 94, column: 22, text: 'get(passages, passage) ?? heard == heard' },
+  /* 15 */ { kind: 'assign', file, line: 95, column: 7, text: 'passages[passage] := heard', field: 'passages' },
+  /* 16 */ { kind: 'assert', file, line: 96, column: 26, text: 'node in along' },
+  /* 17 */ { kind: 'assert', file, line: 98, column: 9, text: 'no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along' },
+  /* 18 */ { kind: 'assign', file, line: 100, column: 5, text: 'regular[node] := ring', field: 'regular' },
+  /* 19 */ { kind: 'assign', file, line: 101, column: 5, text: 'transitionalAt := transitionalAt - { node }', field: 'came' },
+  /* 20 */ { kind: 'assign', file, line: 102, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
+  /* 21 */ { kind: 'assign', file, line: 103, column: 5, text: 'deliveredAt[node] := []', field: 'told' },
+  /* 22 */ { kind: 'assign', file, line: 106, column: 5, text: 'sequenced := { p: m for p, m in sequenced where p.ring in rings }', field: 'placed' },
+  /* 23 */ { kind: 'assign', file, line: 107, column: 5, text: 'passages := { p: b for p, b in passages where p.new in rings or p.old in rings }', field: 'passages' },
+  /* 24 */ { kind: 'assign', file, line: 108, column: 5, text: 'safely := { p for p in safely where p.ring in rings }', field: 'safely' },
+  /* 25 */ { kind: 'assign', file, line: 112, column: 5, text: 'regular := regular - { node }', field: 'regular' },
+  /* 26 */ { kind: 'assign', file, line: 113, column: 5, text: 'transitionalAt := transitionalAt - { node }', field: 'came' },
+  /* 27 */ { kind: 'assign', file, line: 114, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
+  /* 28 */ { kind: 'assign', file, line: 115, column: 5, text: 'deliveredAt := deliveredAt - { node }', field: 'told' },
 ]
 
 const rulesOfExtendedSynchrony: Rules<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
@@ -433,12 +433,12 @@ const rulesOfExtendedSynchrony: Rules<ExtendedSynchronyConfig, ExtendedSynchrony
   draft: (before, write) => produce<ExtendedSynchronyState, Open<ExtendedSynchronyState>>(before, write),
 }
 
-/** spec/totem/models/evs-order.mu:39 */
+/** spec/totem/models/evs-order.mu:40 */
 export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
   kind: 'monitor',
   name: 'ExtendedSynchrony',
   module: 'totem/models/evs-order',
-  hash: 'd98120557f2f6ac43713be26a15210564c5076d8c091b8ee74283cf7a35e87a7',
+  hash: '8e644d394494db5db15f05f3165c893c8de598d15082d82209aba36b90fd87ea',
   config: settingsOfExtendedSynchrony.fields,
   phases: [],
   state: rulesOfExtendedSynchrony.state,

@@ -17,7 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type GatherEntered, GatherEnteredShape } from '../../totem/evs.ts'
+import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import { type Installed, InstalledShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /** The membership protocol over a network that loses, delays and cuts. */
@@ -124,7 +124,7 @@ export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   kind: 'monitor',
   name: 'RingIds',
   module: 'totem/models/evs',
-  hash: '1524c23b2e360e9ee456ddde10e5495cfb3ef48479dd4ccb74b653a11bee277d',
+  hash: 'd17748b753b43071de9174932306cdbcdaa1ed458cf2dfec643a3f5118458db8',
   config: settingsOfRingIds.fields,
   phases: [],
   state: rulesOfRingIds.state,
@@ -257,7 +257,7 @@ export const Kept: Machine<KeptConfig, KeptState> = {
   kind: 'monitor',
   name: 'Kept',
   module: 'totem/models/evs',
-  hash: '81f98367164ac393e1849837b00207c41d784628c860856077a22af08dea4a19',
+  hash: '3772ce346081188b1bba43ef9a61de8080eb78e1b51c42bc5bd984141e4f0a92',
   config: settingsOfKept.fields,
   phases: [],
   state: rulesOfKept.state,

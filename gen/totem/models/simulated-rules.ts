@@ -17,7 +17,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type GatherEntered, GatherEnteredShape, type Sequenced, SequencedShape } from '../../totem/evs.ts'
+import { type GatherEntered, GatherEnteredShape, type Sequenced, SequencedShape } from '../../totem/evs/messages.ts'
 import { type Tick, TickShape } from '../../totem/models/simulated.ts'
 import {
   type Delivered,
@@ -125,7 +125,7 @@ export const Mates: Machine<MatesConfig, MatesState> = {
   kind: 'monitor',
   name: 'Mates',
   module: 'totem/models/simulated-rules',
-  hash: '9f170f7600e61bd7cdd5c7ff292ae35bf8e2a22c0b4f57f349c155de045636c0',
+  hash: 'aa273790edac1320898258e374965f08611e4ac865cfa99b578b4a60cc73785e',
   config: settingsOfMates.fields,
   phases: [],
   state: rulesOfMates.state,
@@ -223,7 +223,7 @@ export const Notice: Machine<NoticeConfig, NoticeState> = {
   kind: 'monitor',
   name: 'Notice',
   module: 'totem/models/simulated-rules',
-  hash: '8ab1138d12fb2ceae4767b79ded0c013a2732fd176c7ea47ad406d96afcb099d',
+  hash: '8327c019cd627a3dd6c08b45655f4b51e767882f716f5040aa2d33404ba40069',
   config: settingsOfNotice.fields,
   phases: [],
   state: rulesOfNotice.state,
@@ -362,7 +362,7 @@ export const Asking: Machine<AskingConfig, AskingState> = {
   kind: 'monitor',
   name: 'Asking',
   module: 'totem/models/simulated-rules',
-  hash: '484c25a97429033bd85626bab31c7d8ab25d03917f8b7b345fc88e77eb0a3b60',
+  hash: 'fd07e0c7777f08443f663155552eb14f46c4a174c53bbe53a96131ef46267e8d',
   config: settingsOfAsking.fields,
   phases: [],
   state: rulesOfAsking.state,

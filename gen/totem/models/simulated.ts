@@ -32,7 +32,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type GatherEntered, GatherEnteredShape } from '../../totem/evs.ts'
+import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import {
   type Body,
   type Delivered,
@@ -58,13 +58,13 @@ import {
 const file = 'spec/totem/models/simulated.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** The last fault or repair applied to the cluster. (spec/totem/models/simulated.mu:11) */
+/** The last fault or repair applied to the cluster. (spec/totem/models/simulated.mu:12) */
 export type Disturbance = 'Boots' | 'Dies' | 'Leaves' | 'Splits' | 'Cuts' | 'Pauses' | 'Heals' | 'Resumes'
 
 /**
  * Emitted ten times a second and at each disturbance. It gives the time since the last disturbance, its kind, and the sets of nodes
  * that should each form one ring. Paused nodes, and nodes with one-way connectivity, are in no set.
- * (spec/totem/models/simulated.mu:14)
+ * (spec/totem/models/simulated.mu:15)
  */
 export type Tick = Rec & {
   readonly kind: 'Tick'
@@ -73,7 +73,7 @@ export type Tick = Rec & {
   readonly parts: List<SortedSet<NodeId>>
 }
 
-/** Input from the environment: this node multicasts a message. (spec/totem/models/simulated.mu:16) */
+/** Input from the environment: this node multicasts a message. (spec/totem/models/simulated.mu:17) */
 export type Say = Rec & { readonly kind: 'Say' }
 
 export const DisturbanceShape: EnumShape = {
@@ -112,7 +112,7 @@ const SyncDone$ = maker<SyncDone>('kind', 'ring')
 
 /**
  * Tests whether each of these sets of nodes has installed one ring of exactly its members.
- * (spec/totem/models/simulated.mu:75)
+ * (spec/totem/models/simulated.mu:76)
  */
 export function together(
   parts: List<SortedSet<NodeId>>,
@@ -120,7 +120,7 @@ export function together(
   members: SortedMap<NodeId, SortedSet<NodeId>>,
 ): boolean {
   return parts.items.every(
-    part => part.items.every(n => same(get(members, n), part) && same(get(rings, n), get(rings, min(part, '76:105'))))
+    part => part.items.every(n => same(get(members, n), part) && same(get(rings, n), get(rings, min(part, '77:105'))))
   )
 }
 
@@ -173,7 +173,7 @@ function reactOfChatter(name: string): Reaction<ChatterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:28 */
+/** spec/totem/models/simulated.mu:29 */
 function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installed): void {
   const { state } = x
   state.ring = x.wrote(0, installed)
@@ -187,7 +187,7 @@ function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installe
   }))
 }
 
-/** spec/totem/models/simulated.mu:35 */
+/** spec/totem/models/simulated.mu:36 */
 function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
   const { state } = x
   // it is an application message
@@ -204,12 +204,12 @@ function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
 
 /**
  * Like corosync's API, it refuses messages during synchronisation. Messages accepted earlier may wait for the next ring.
- * (spec/totem/models/simulated.mu:43)
+ * (spec/totem/models/simulated.mu:44)
  */
 function onSay(x: ChatterWork): void {
   const { state } = x
   if (!x.asked(8, !state.synchronising)) return x.refuse(8) // services come first
-  state.said = x.wrote(9, int(state.said + 1, '45:13'))
+  state.said = x.wrote(9, int(state.said + 1, '46:13'))
   x.emit(Send$({
     kind: 'Send',
     body: Plain$({ kind: 'Plain', payload: Note$({ kind: 'Note', id: state.said }) }),
@@ -224,16 +224,16 @@ const settingsOfChatter: Settings<ChatterConfig> = {
 }
 
 const sitesOfChatter: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 1 */ { kind: 'assign', file, line: 30, column: 5, text: 'members := all', field: 'members' },
-  /* 2 */ { kind: 'assign', file, line: 31, column: 5, text: 'greeted := {}', field: 'greeted' },
-  /* 3 */ { kind: 'assign', file, line: 32, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 4 */ { kind: 'when', file, line: 36, column: 10, text: 'of.body == Plain(Note(id: 0))', reason: 'it is an application message' },
-  /* 5 */ { kind: 'assign', file, line: 37, column: 5, text: 'greeted := greeted + { of.from }', field: 'greeted' },
-  /* 6 */ { kind: 'when', file, line: 38, column: 10, text: 'synchronising and members subset greeted', reason: 'greetings are missing, or synchronisation is already complete' },
-  /* 7 */ { kind: 'assign', file, line: 39, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 8 */ { kind: 'when', file, line: 44, column: 10, text: 'not synchronising', reason: 'services come first' },
-  /* 9 */ { kind: 'assign', file, line: 45, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 30, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'members := all', field: 'members' },
+  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'greeted := {}', field: 'greeted' },
+  /* 3 */ { kind: 'assign', file, line: 33, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 4 */ { kind: 'when', file, line: 37, column: 10, text: 'of.body == Plain(Note(id: 0))', reason: 'it is an application message' },
+  /* 5 */ { kind: 'assign', file, line: 38, column: 5, text: 'greeted := greeted + { of.from }', field: 'greeted' },
+  /* 6 */ { kind: 'when', file, line: 39, column: 10, text: 'synchronising and members subset greeted', reason: 'greetings are missing, or synchronisation is already complete' },
+  /* 7 */ { kind: 'assign', file, line: 40, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 8 */ { kind: 'when', file, line: 45, column: 10, text: 'not synchronising', reason: 'services come first' },
+  /* 9 */ { kind: 'assign', file, line: 46, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfChatter: Rules<ChatterConfig, ChatterState> = {
@@ -252,7 +252,7 @@ const rulesOfChatter: Rules<ChatterConfig, ChatterState> = {
 /**
  * An application above a service that synchronises. On each new ring every member multicasts a greeting (`Note` 0). The application's
  * messages, which are numbered from 1, resume only after all greetings are delivered.
- * (spec/totem/models/simulated.mu:20)
+ * (spec/totem/models/simulated.mu:21)
  */
 export const Chatter: Machine<ChatterConfig, ChatterState, {
   hears: Installed | Delivered | Say,
@@ -262,7 +262,7 @@ export const Chatter: Machine<ChatterConfig, ChatterState, {
   kind: 'machine',
   name: 'Chatter',
   module: 'totem/models/simulated',
-  hash: '2b4802ad5d64e99ff5832a2da928b09e4810930adf55bef66f96262a0d9dc125',
+  hash: '4cb4109fe55b4d320cc8327b8c1b1fdff1d12af4fa7717d785de840d9f568e07',
   config: settingsOfChatter.fields,
   phases: [],
   state: rulesOfChatter.state,
@@ -320,7 +320,7 @@ function reactOfServicesFirst(name: string): Reaction<ServicesFirstWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:56 */
+/** spec/totem/models/simulated.mu:57 */
 function onInstalledOfServicesFirst(x: ServicesFirstWork, { members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(0, put(state.members, node, all))
@@ -329,14 +329,14 @@ function onInstalledOfServicesFirst(x: ServicesFirstWork, { members: all }: Inst
 
 /**
  * Deliveries in the transitional configuration still belong to the old ring.
- * (spec/totem/models/simulated.mu:61)
+ * (spec/totem/models/simulated.mu:62)
  */
 function onMoved(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(2, dropKeys(state.members, setOf<NodeId>([node])))
 }
 
-/** spec/totem/models/simulated.mu:62 */
+/** spec/totem/models/simulated.mu:63 */
 function onDeliveredOfServicesFirst(x: ServicesFirstWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   const it = of2.body
@@ -363,7 +363,7 @@ function onDeliveredOfServicesFirst(x: ServicesFirstWork, { of: of2 }: Delivered
   }
 }
 
-/** spec/totem/models/simulated.mu:71 */
+/** spec/totem/models/simulated.mu:72 */
 function onCrash(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(6, dropKeys(state.members, setOf<NodeId>([node])))
@@ -376,13 +376,13 @@ const settingsOfServicesFirst: Settings<ServicesFirstConfig> = {
 }
 
 const sitesOfServicesFirst: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'members[node] := all', field: 'members' },
-  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'greeted[node] := {}', field: 'greeted' },
-  /* 2 */ { kind: 'assign', file, line: 61, column: 22, text: 'members := members - { node }', field: 'members' },
-  /* 3 */ { kind: 'where', file, line: 64, column: 29, text: 'id == 0' },
-  /* 4 */ { kind: 'assign', file, line: 64, column: 42, text: 'greeted[node] := (get(greeted, node) ?? {}) + { of.from }', field: 'greeted' },
-  /* 5 */ { kind: 'assert', file, line: 67, column: 31, text: 'all subset get(greeted, node) ?? {} or node not in members' },
-  /* 6 */ { kind: 'assign', file, line: 71, column: 22, text: 'members := members - { node }', field: 'members' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'members[node] := all', field: 'members' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'greeted[node] := {}', field: 'greeted' },
+  /* 2 */ { kind: 'assign', file, line: 62, column: 38, text: 'members := members - { node }', field: 'members' },
+  /* 3 */ { kind: 'where', file, line: 65, column: 29, text: 'id == 0' },
+  /* 4 */ { kind: 'assign', file, line: 65, column: 42, text: 'greeted[node] := (get(greeted, node) ?? {}) + { of.from }', field: 'greeted' },
+  /* 5 */ { kind: 'assert', file, line: 68, column: 31, text: 'all subset get(greeted, node) ?? {} or node not in members' },
+  /* 6 */ { kind: 'assign', file, line: 72, column: 22, text: 'members := members - { node }', field: 'members' },
 ]
 
 const rulesOfServicesFirst: Rules<ServicesFirstConfig, ServicesFirstState> = {
@@ -405,13 +405,13 @@ const rulesOfServicesFirst: Rules<ServicesFirstConfig, ServicesFirstState> = {
 
 /**
  * No application message is delivered on a ring before the greetings of all its members.
- * (spec/totem/models/simulated.mu:51)
+ * (spec/totem/models/simulated.mu:52)
  */
 export const ServicesFirst: Machine<ServicesFirstConfig, ServicesFirstState> = {
   kind: 'monitor',
   name: 'ServicesFirst',
   module: 'totem/models/simulated',
-  hash: 'a74e019836cf7c28b501cac6a2bf4f4b7a7f4dd26534df703e5cce87ae4c5462',
+  hash: '12542068dde07882bc88a1319641f363c106b41db6fc9b467b4f0bc28c51aa3d',
   config: settingsOfServicesFirst.fields,
   phases: [],
   state: rulesOfServicesFirst.state,
@@ -476,7 +476,7 @@ function reactOfTimely(name: string): Reaction<TimelyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:95 */
+/** spec/totem/models/simulated.mu:96 */
 function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node: NodeId): void {
   const { state } = x
   state.quiet = x.wrote(0, since)
@@ -484,20 +484,20 @@ function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node:
   x.assert(2, 'formsSoon', since < soon(last2) || together(parts, state.rings, state.members))
 }
 
-/** spec/totem/models/simulated.mu:100 */
+/** spec/totem/models/simulated.mu:101 */
 function onInstalledOfTimely(x: TimelyWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, put(state.rings, node, ring))
   state.members = x.wrote(4, put(state.members, node, all))
 }
 
-/** spec/totem/models/simulated.mu:104 */
+/** spec/totem/models/simulated.mu:105 */
 function onGatherEntered(x: TimelyWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'stays', !state.whole || state.quiet < 2000)
 }
 
-/** spec/totem/models/simulated.mu:108 */
+/** spec/totem/models/simulated.mu:109 */
 function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -508,7 +508,7 @@ function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
 /**
  * Returns the deadline for forming rings. A node that starts or leaves cleanly announces that at once. A lost node is detected by
  * the token and consensus timeouts, and found again by merge detection. A simultaneous loss and merge may take two such rounds.
- * (spec/totem/models/simulated.mu:89)
+ * (spec/totem/models/simulated.mu:90)
  */
 function soon(last2: Disturbance): number {
   if (last2 === 'Boots') return 300
@@ -523,15 +523,15 @@ const settingsOfTimely: Settings<TimelyConfig> = {
 }
 
 const sitesOfTimely: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 96, column: 5, text: 'quiet := since', field: 'quiet' },
-  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'whole := parts != [] and together(parts, rings, members)', field: 'whole' },
-  /* 2 */ { kind: 'assert', file, line: 98, column: 23, text: 'since < soon(last) or together(parts, rings, members)' },
-  /* 3 */ { kind: 'assign', file, line: 101, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 4 */ { kind: 'assign', file, line: 102, column: 5, text: 'members[node] := all', field: 'members' },
-  /* 5 */ { kind: 'assert', file, line: 106, column: 19, text: 'not whole or quiet < 2s' },
-  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 8 */ { kind: 'assign', file, line: 111, column: 5, text: 'whole := false', field: 'whole' },
+  /* 0 */ { kind: 'assign', file, line: 97, column: 5, text: 'quiet := since', field: 'quiet' },
+  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'whole := parts != [] and together(parts, rings, members)', field: 'whole' },
+  /* 2 */ { kind: 'assert', file, line: 99, column: 23, text: 'since < soon(last) or together(parts, rings, members)' },
+  /* 3 */ { kind: 'assign', file, line: 102, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 4 */ { kind: 'assign', file, line: 103, column: 5, text: 'members[node] := all', field: 'members' },
+  /* 5 */ { kind: 'assert', file, line: 107, column: 19, text: 'not whole or quiet < 2s' },
+  /* 6 */ { kind: 'assign', file, line: 110, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 111, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 8 */ { kind: 'assign', file, line: 112, column: 5, text: 'whole := false', field: 'whole' },
 ]
 
 const rulesOfTimely: Rules<TimelyConfig, TimelyState> = {
@@ -550,12 +550,12 @@ const rulesOfTimely: Rules<TimelyConfig, TimelyState> = {
   draft: (before, write) => produce<TimelyState, Open<TimelyState>>(before, write),
 }
 
-/** Rings form in time, and stay. (spec/totem/models/simulated.mu:79) */
+/** Rings form in time, and stay. (spec/totem/models/simulated.mu:80) */
 export const Timely: Machine<TimelyConfig, TimelyState> = {
   kind: 'monitor',
   name: 'Timely',
   module: 'totem/models/simulated',
-  hash: 'de9bd4a90cc1ad07134c29f6b294f5d668c5530fdaac53eaf7670090677c0786',
+  hash: '3069ab54dd24e54e6f575369e70733c1cdb742012b92e57c5a34b58ba5fe184f',
   config: settingsOfTimely.fields,
   phases: [],
   state: rulesOfTimely.state,
@@ -612,20 +612,20 @@ function reactOfSettles(name: string): Reaction<SettlesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:121 */
+/** spec/totem/models/simulated.mu:122 */
 function onTickOfSettles(x: SettlesWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(0, 'settles', quiet < 10000 || together(parts, state.rings, state.members))
 }
 
-/** spec/totem/models/simulated.mu:122 */
+/** spec/totem/models/simulated.mu:123 */
 function onInstalledOfSettles(x: SettlesWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(1, put(state.rings, node, ring))
   state.members = x.wrote(2, put(state.members, node, all))
 }
 
-/** spec/totem/models/simulated.mu:126 */
+/** spec/totem/models/simulated.mu:127 */
 function onCrashOfSettles(x: SettlesWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -639,11 +639,11 @@ const settingsOfSettles: Settings<SettlesConfig> = {
 }
 
 const sitesOfSettles: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 121, column: 51, text: 'quiet < 10s or together(parts, rings, members)' },
-  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 2 */ { kind: 'assign', file, line: 124, column: 5, text: 'members[node] := all', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 127, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 4 */ { kind: 'assign', file, line: 128, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 0 */ { kind: 'assert', file, line: 122, column: 51, text: 'quiet < 10s or together(parts, rings, members)' },
+  /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'members[node] := all', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 128, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 4 */ { kind: 'assign', file, line: 129, column: 5, text: 'members := members - { node }', field: 'members' },
 ]
 
 const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
@@ -662,13 +662,13 @@ const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
 
 /**
  * Ten seconds after the last disturbance, the expected rings have formed.
- * (spec/totem/models/simulated.mu:116)
+ * (spec/totem/models/simulated.mu:117)
  */
 export const Settles: Machine<SettlesConfig, SettlesState> = {
   kind: 'monitor',
   name: 'Settles',
   module: 'totem/models/simulated',
-  hash: '77cab9e23a8b6d61a12f27a25e2eb5c653de0cf74d549780c94384665656acd9',
+  hash: 'bd60c77de12453820c70dc2f6657d8d285232bacc8a5d4ced38f1a78bed2cf31',
   config: settingsOfSettles.fields,
   phases: [],
   state: rulesOfSettles.state,
@@ -721,14 +721,14 @@ function reactOfCalm(name: string): Reaction<CalmWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:138 */
+/** spec/totem/models/simulated.mu:139 */
 function onGatherEnteredOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
-  state.gathered = x.wrote(0, put(state.gathered, node, int((get(state.gathered, node) ?? 0) + 1, '139:23')))
-  x.assert(1, 'calm', valueAt(state.gathered, node, '140:18') < 50)
+  state.gathered = x.wrote(0, put(state.gathered, node, int((get(state.gathered, node) ?? 0) + 1, '140:23')))
+  x.assert(1, 'calm', valueAt(state.gathered, node, '141:18') < 50)
 }
 
-/** spec/totem/models/simulated.mu:142 */
+/** spec/totem/models/simulated.mu:143 */
 function onTickOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(2, emptyMap<NodeId, number>())
@@ -741,9 +741,9 @@ const settingsOfCalm: Settings<CalmConfig> = {
 }
 
 const sitesOfCalm: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'gathered[node] := (get(gathered, node) ?? 0) + 1', field: 'gathered' },
-  /* 1 */ { kind: 'assert', file, line: 140, column: 18, text: 'gathered[node] < 50' },
-  /* 2 */ { kind: 'assign', file, line: 142, column: 21, text: 'gathered := {}', field: 'gathered' },
+  /* 0 */ { kind: 'assign', file, line: 140, column: 5, text: 'gathered[node] := (get(gathered, node) ?? 0) + 1', field: 'gathered' },
+  /* 1 */ { kind: 'assert', file, line: 141, column: 18, text: 'gathered[node] < 50' },
+  /* 2 */ { kind: 'assign', file, line: 143, column: 21, text: 'gathered := {}', field: 'gathered' },
 ]
 
 const rulesOfCalm: Rules<CalmConfig, CalmState> = {
@@ -757,13 +757,13 @@ const rulesOfCalm: Rules<CalmConfig, CalmState> = {
 
 /**
  * Detects a livelock of joins: no node may enter Gather fifty times between two ticks. Two nodes that answer each other's every join
- * never stop, and keep restarting their timeouts. (spec/totem/models/simulated.mu:134)
+ * never stop, and keep restarting their timeouts. (spec/totem/models/simulated.mu:135)
  */
 export const Calm: Machine<CalmConfig, CalmState> = {
   kind: 'monitor',
   name: 'Calm',
   module: 'totem/models/simulated',
-  hash: '306b0787b4adb7a478b2580d03f6459126737001167fa9cd0f87582e4488ea0f',
+  hash: 'e7aa91a988bdacdaf635efe29f3c13888fedab34e3134d500b06d67b8fb3a53e',
   config: settingsOfCalm.fields,
   phases: [],
   state: rulesOfCalm.state,
@@ -824,13 +824,13 @@ function reactOfCompanions(name: string): Reaction<CompanionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:153 */
+/** spec/totem/models/simulated.mu:154 */
 function onMovedOfCompanions(x: CompanionsWork, { members }: Moved, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(0, put(state.came, node, members))
 }
 
-/** spec/totem/models/simulated.mu:154 */
+/** spec/totem/models/simulated.mu:155 */
 function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const old = get(state.last, node)
@@ -855,7 +855,7 @@ function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed
   state.origins = x.wrote(5, keepPairs(state.origins, (r3, o) => has(rings, r3)))
 }
 
-/** spec/totem/models/simulated.mu:165 */
+/** spec/totem/models/simulated.mu:166 */
 function onCrashOfCompanions(x: CompanionsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(6, dropKeys(state.last, setOf<NodeId>([node])))
@@ -869,14 +869,14 @@ const settingsOfCompanions: Settings<CompanionsConfig> = {
 }
 
 const sitesOfCompanions: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 153, column: 31, text: 'came[node] := members', field: 'came' },
-  /* 1 */ { kind: 'assert', file, line: 157, column: 25, text: 'no n in get(came, node) ?? {}: get(others, n) ?? old != old' },
-  /* 2 */ { kind: 'assert', file, line: 158, column: 24, text: 'no n, r in others: r == old and n in members and n not in get(came, node) ?? {}' },
-  /* 3 */ { kind: 'assign', file, line: 159, column: 7, text: 'origins[ring] := others + { node: old }', field: 'origins' },
-  /* 4 */ { kind: 'assign', file, line: 161, column: 5, text: 'last[node] := ring', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 163, column: 5, text: 'origins := { r: o for r, o in origins where r in rings }', field: 'origins' },
-  /* 6 */ { kind: 'assign', file, line: 166, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 7 */ { kind: 'assign', file, line: 167, column: 5, text: 'came := came - { node }', field: 'came' },
+  /* 0 */ { kind: 'assign', file, line: 154, column: 47, text: 'came[node] := members', field: 'came' },
+  /* 1 */ { kind: 'assert', file, line: 158, column: 25, text: 'no n in get(came, node) ?? {}: get(others, n) ?? old != old' },
+  /* 2 */ { kind: 'assert', file, line: 159, column: 24, text: 'no n, r in others: r == old and n in members and n not in get(came, node) ?? {}' },
+  /* 3 */ { kind: 'assign', file, line: 160, column: 7, text: 'origins[ring] := others + { node: old }', field: 'origins' },
+  /* 4 */ { kind: 'assign', file, line: 162, column: 5, text: 'last[node] := ring', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 164, column: 5, text: 'origins := { r: o for r, o in origins where r in rings }', field: 'origins' },
+  /* 6 */ { kind: 'assign', file, line: 167, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 7 */ { kind: 'assign', file, line: 168, column: 5, text: 'came := came - { node }', field: 'came' },
 ]
 
 const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
@@ -900,13 +900,13 @@ const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
 
 /**
  * A transitional configuration holds exactly those members of the new ring that come from the node's previous ring.
- * (spec/totem/models/simulated.mu:146)
+ * (spec/totem/models/simulated.mu:147)
  */
 export const Companions: Machine<CompanionsConfig, CompanionsState> = {
   kind: 'monitor',
   name: 'Companions',
   module: 'totem/models/simulated',
-  hash: 'f49418e555061af05ec75f4be008fbc9411d0735344fdc4bbd52764d3fe1eae2',
+  hash: '98fdd376d5fbcf35b2403a164ca96785315f05d2761b01ca5cab06ceb487d3b5',
   config: settingsOfCompanions.fields,
   phases: [],
   state: rulesOfCompanions.state,
@@ -973,7 +973,7 @@ function reactOfResigned(name: string): Reaction<ResignedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:182 */
+/** spec/totem/models/simulated.mu:183 */
 function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(0, union(state.all, setOf<NodeId>([node])))
@@ -983,7 +983,7 @@ function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, no
   }
 }
 
-/** spec/totem/models/simulated.mu:189 */
+/** spec/totem/models/simulated.mu:190 */
 function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(4, 'aloneFirst', !has(state.gaveUp, node) || same(installed, setOf<NodeId>([node])))
@@ -991,11 +991,11 @@ function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installe
   state.members = x.wrote(6, put(state.members, node, installed))
 }
 
-/** spec/totem/models/simulated.mu:194 */
+/** spec/totem/models/simulated.mu:195 */
 function onTickOfResigned(x: ResignedWork, node: NodeId): void {
   const { state } = x
   state.parted = x.wrote(7, state.parted && !state.all.items.every(n => same(get(state.members, n), state.all)))
-  state.apart = x.wrote(8, state.parted ? int(state.apart + 1, '196:29') : 0)
+  state.apart = x.wrote(8, state.parted ? int(state.apart + 1, '197:29') : 0)
   x.assert(9, 'backSoon', state.apart < 25)
 }
 
@@ -1006,16 +1006,16 @@ const settingsOfResigned: Settings<ResignedConfig> = {
 }
 
 const sitesOfResigned: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 183, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 1 */ { kind: 'if', file, line: 184, column: 8, text: 'cause == FailedToReceive' },
-  /* 2 */ { kind: 'assign', file, line: 185, column: 7, text: 'gaveUp := gaveUp + { node }', field: 'gaveUp' },
-  /* 3 */ { kind: 'assign', file, line: 186, column: 7, text: 'parted := true', field: 'parted' },
-  /* 4 */ { kind: 'assert', file, line: 190, column: 24, text: 'node not in gaveUp or installed == { node }' },
-  /* 5 */ { kind: 'assign', file, line: 191, column: 5, text: 'gaveUp := gaveUp - { node }', field: 'gaveUp' },
-  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'parted := parted and not forall n in all: get(members, n) == Some(all)', field: 'parted' },
-  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'apart := if parted then apart + 1 else 0', field: 'apart' },
-  /* 9 */ { kind: 'assert', file, line: 197, column: 22, text: 'apart < 25' },
+  /* 0 */ { kind: 'assign', file, line: 184, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 1 */ { kind: 'if', file, line: 185, column: 8, text: 'cause == FailedToReceive' },
+  /* 2 */ { kind: 'assign', file, line: 186, column: 7, text: 'gaveUp := gaveUp + { node }', field: 'gaveUp' },
+  /* 3 */ { kind: 'assign', file, line: 187, column: 7, text: 'parted := true', field: 'parted' },
+  /* 4 */ { kind: 'assert', file, line: 191, column: 24, text: 'node not in gaveUp or installed == { node }' },
+  /* 5 */ { kind: 'assign', file, line: 192, column: 5, text: 'gaveUp := gaveUp - { node }', field: 'gaveUp' },
+  /* 6 */ { kind: 'assign', file, line: 193, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 7 */ { kind: 'assign', file, line: 196, column: 5, text: 'parted := parted and not forall n in all: get(members, n) == Some(all)', field: 'parted' },
+  /* 8 */ { kind: 'assign', file, line: 197, column: 5, text: 'apart := if parted then apart + 1 else 0', field: 'apart' },
+  /* 9 */ { kind: 'assert', file, line: 198, column: 22, text: 'apart < 25' },
 ]
 
 const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
@@ -1038,13 +1038,13 @@ const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
 /**
  * A node that failed to receive installs a ring of its own before it rejoins the others. Its missing messages then belong to an old
  * ring, and stall no member. The others continue without it at once, and merge with it soon.
- * (spec/totem/models/simulated.mu:173)
+ * (spec/totem/models/simulated.mu:174)
  */
 export const Resigned: Machine<ResignedConfig, ResignedState> = {
   kind: 'monitor',
   name: 'Resigned',
   module: 'totem/models/simulated',
-  hash: 'ed4eae35609e3e829bc85f41782875f158366bfc8fad4c81d9f7c19d01abd6d6',
+  hash: '0c023537b25a8836507a7615b7f49258f8e9ac8bf5c71e77d9901988ed739bcb',
   config: settingsOfResigned.fields,
   phases: [],
   state: rulesOfResigned.state,

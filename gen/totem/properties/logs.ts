@@ -34,12 +34,75 @@ import {
   ignoring,
   takeStep,
 } from '../../../src/core/reduce.ts'
-import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Cause, CauseShape } from '../../totem/evs.ts'
+import {
+  type LogCommit,
+  LogCommitShape,
+  type LogFormed,
+  type LogFormedByAddress,
+  LogFormedByAddressShape,
+  LogFormedShape,
+  type LogGap,
+  LogGapShape,
+  type LogGather,
+  LogGatherShape,
+  type LogLeaveHeard,
+  LogLeaveHeardShape,
+  type LogLeaveMissed,
+  LogLeaveMissedShape,
+  type LogLoaded,
+  LogLoadedShape,
+  type LogLost,
+  LogLostShape,
+  type LogMembers,
+  LogMembersShape,
+  type LogOperational,
+  LogOperationalShape,
+  type LogOptions,
+  LogOptionsShape,
+  type LogPosition,
+  LogPositionShape,
+  type LogPrevious,
+  LogPreviousShape,
+  type LogPrimary,
+  LogPrimaryShape,
+  type LogRecovery,
+  LogRecoveryShape,
+  type LogStart,
+  LogStartShape,
+  type LogStored,
+  LogStoredShape,
+  type LogSyncBegins,
+  LogSyncBeginsShape,
+  type LogSyncCommitted,
+  LogSyncCommittedShape,
+  type LogSyncJoined,
+  LogSyncJoinedShape,
+  type LogSyncLeft,
+  LogSyncLeftShape,
+  type LogSyncMembers,
+  LogSyncMembersShape,
+  type LogSynced,
+  LogSyncedShape,
+  type LogTransitional,
+  LogTransitionalShape,
+  type LogVotesChange,
+  LogVotesChangeShape,
+} from '../../totem/properties/log-events.ts'
+import {
+  type Logged,
+  LoggedShape,
+  type Met,
+  MetShape,
+  ascends,
+  differsFrom,
+  isPossibleCause,
+  mayBe,
+  mostNodes,
+  unknown_,
+} from '../../totem/properties/log-state.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
-import { type Device, DeviceShape, type TieBreaker, TieBreakerShape } from '../../votequorum/messages.ts'
 
 /**
  * Properties that the logs of every correct run of Totem and votequorum satisfy. They cover the lines that corosync 3.1 writes about
@@ -61,508 +124,8 @@ import { type Device, DeviceShape, type TieBreaker, TieBreakerShape } from '../.
 const file = 'spec/totem/properties/logs.mu'
 const { div, int, itemAt, min, sum } = partialOps(file)
 
-/**
- * The options of the cluster's corosync.conf. If they are known, this signal precedes all log lines.
- * (spec/totem/properties/logs.mu:21)
- */
-export type LogOptions = Rec & {
-  readonly kind: 'LogOptions'
-  readonly votes: SortedMap<NodeId, number>
-  readonly expectedVotes: number | null
-  readonly twoNode: boolean
-  readonly device: Device | null
-  readonly waitForAll: boolean | null
-  readonly tieBreaker: TieBreaker
-  readonly lastManStanding: boolean
-  readonly allowDownscale: boolean
-  readonly expectedVotesTracking: boolean
-}
-
-/**
- * A daemon starts. Only the ring sequence number survives from the node's previous incarnation.
- * (spec/totem/properties/logs.mu:33)
- */
-export type LogStart = Rec & { readonly kind: 'LogStart' }
-
-/**
- * Lines are missing here: the log begins in the middle of a run, or reports that it dropped lines.
- * (spec/totem/properties/logs.mu:35)
- */
-export type LogGap = Rec & { readonly kind: 'LogGap' }
-
-/** Votes, or options, change while the cluster runs. (spec/totem/properties/logs.mu:37) */
-export type LogVotesChange = Rec & { readonly kind: 'LogVotesChange' }
-
-/**
- * The node has loaded its stored ring sequence number, and logs it as the id of its initial ring.
- * (spec/totem/properties/logs.mu:39)
- */
-export type LogLoaded = Rec & { readonly kind: 'LogLoaded'; readonly ring: Ring }
-
-/** spec/totem/properties/logs.mu:40 */
-export type LogStored = Rec & { readonly kind: 'LogStored'; readonly seq: number }
-
-/** A phase of ring formation begins. A cause that has no name here is None. (spec/totem/properties/logs.mu:42) */
-export type LogGather = Rec & { readonly kind: 'LogGather'; readonly cause: Cause | null }
-
-/** spec/totem/properties/logs.mu:43 */
-export type LogCommit = Rec & { readonly kind: 'LogCommit' }
-
-/** spec/totem/properties/logs.mu:44 */
-export type LogRecovery = Rec & { readonly kind: 'LogRecovery' }
-
-/** spec/totem/properties/logs.mu:45 */
-export type LogOperational = Rec & { readonly kind: 'LogOperational' }
-
-/** The token, or consensus, was lost in this phase. (spec/totem/properties/logs.mu:47) */
-export type LogLost = Rec & { readonly kind: 'LogLost'; readonly place: LogPlace }
-
-/**
- * The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
- * (spec/totem/properties/logs.mu:49)
- */
-export type LogTransitional = Rec & {
-  readonly kind: 'LogTransitional'
-  readonly place: number
-  readonly member: NodeId
-}
-
-/** spec/totem/properties/logs.mu:50 */
-export type LogPosition = Rec & { readonly kind: 'LogPosition'; readonly place: number; readonly member: NodeId }
-
-/** spec/totem/properties/logs.mu:51 */
-export type LogPrevious = Rec & { readonly kind: 'LogPrevious'; readonly ring: Ring }
-
-/** A ring is installed. Lists that the log has cut off are None. (spec/totem/properties/logs.mu:53) */
-export type LogFormed = Rec & {
-  readonly kind: 'LogFormed'
-  readonly ring: Ring
-  readonly joined: SortedSet<NodeId> | null
-  readonly left: SortedSet<NodeId> | null
-}
-
-/**
- * A ring is installed by corosync 2, which names rings by an address. `rep` is then no node id, but all members log the same value.
- * (spec/totem/properties/logs.mu:55)
- */
-export type LogFormedByAddress = Rec & {
-  readonly kind: 'LogFormedByAddress'
-  readonly ring: Ring
-  readonly joined: SortedSet<NodeId> | null
-  readonly left: SortedSet<NodeId> | null
-}
-
-/** spec/totem/properties/logs.mu:56 */
-export type LogLeaveHeard = Rec & { readonly kind: 'LogLeaveHeard'; readonly member: NodeId }
-
-/** spec/totem/properties/logs.mu:57 */
-export type LogLeaveMissed = Rec & { readonly kind: 'LogLeaveMissed'; readonly failed: SortedSet<NodeId> }
-
-/**
- * The membership that the services synchronise with, and its difference from the last synchronised one.
- * (spec/totem/properties/logs.mu:59)
- */
-export type LogSyncMembers = Rec & { readonly kind: 'LogSyncMembers'; readonly members: SortedSet<NodeId> }
-
-/** spec/totem/properties/logs.mu:60 */
-export type LogSyncJoined = Rec & { readonly kind: 'LogSyncJoined'; readonly members: SortedSet<NodeId> }
-
-/** spec/totem/properties/logs.mu:61 */
-export type LogSyncLeft = Rec & { readonly kind: 'LogSyncLeft'; readonly members: SortedSet<NodeId> }
-
-/**
- * Synchronisation begins, the quorum service commits, and all services are done. Only detailed logs have the first two.
- * (spec/totem/properties/logs.mu:63)
- */
-export type LogSyncBegins = Rec & { readonly kind: 'LogSyncBegins' }
-
-/** spec/totem/properties/logs.mu:64 */
-export type LogSyncCommitted = Rec & { readonly kind: 'LogSyncCommitted' }
-
-/** spec/totem/properties/logs.mu:65 */
-export type LogSynced = Rec & { readonly kind: 'LogSynced' }
-
-/**
- * The node gains or loses quorum (`LogPrimary`), and reports the members that its quorum decision applies to (`LogMembers`).
- * (spec/totem/properties/logs.mu:67)
- */
-export type LogPrimary = Rec & { readonly kind: 'LogPrimary'; readonly primary: boolean }
-
-/** spec/totem/properties/logs.mu:68 */
-export type LogMembers = Rec & { readonly kind: 'LogMembers'; readonly members: SortedSet<NodeId> }
-
-/** A node's phase, as far as its log shows. (spec/totem/properties/logs.mu:71) */
-export type LogPlace = 'Unsure' | 'Booting' | 'Gathering' | 'Committing' | 'Recovering' | 'Operating'
-
-/** The state of one node, as reconstructed from its log. (spec/totem/properties/logs.mu:77) */
-export type Logged = Rec & {
-  readonly place: LogPlace
-  readonly base: LogPlace
-  readonly cause: Cause | null
-  readonly hurried: boolean
-  readonly detailed: boolean
-  readonly detailedSync: boolean
-  readonly seq: number
-  readonly stored: number
-  readonly ring: Ring | null
-  readonly members: SortedSet<NodeId> | null
-  readonly due: boolean
-  readonly complete: boolean
-  readonly transitional: List<NodeId>
-  readonly positions: List<NodeId>
-  readonly olds: SortedMap<NodeId, Ring>
-  readonly view: SortedSet<NodeId> | null
-  readonly synced: SortedSet<NodeId> | null
-  readonly done: boolean
-  readonly came: SortedSet<NodeId>
-  readonly went: SortedSet<NodeId>
-  readonly leaves: SortedSet<NodeId> | null
-  readonly left: SortedSet<NodeId> | null
-  readonly owed: SortedSet<NodeId> | null
-  readonly quorate: boolean | null
-}
-
-/** The facts that the nodes have logged about one ring. (spec/totem/properties/logs.mu:116) */
-export type Met = Rec & {
-  readonly members: SortedSet<NodeId> | null
-  readonly olds: SortedMap<NodeId, Ring>
-  readonly from: SortedMap<NodeId, Ring>
-  readonly moved: SortedMap<NodeId, SortedSet<NodeId>>
-  readonly verdicts: SortedMap<NodeId, boolean>
-}
-
-export const LogOptionsShape: RecordShape = {
-  kind: 'record',
-  name: 'LogOptions',
-  tag: true,
-  fields: [
-    { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-    { name: 'expectedVotes', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'twoNode', shape: { kind: 'bool' } },
-    { name: 'device', shape: { kind: 'option', of: DeviceShape } },
-    { name: 'waitForAll', shape: { kind: 'option', of: { kind: 'bool' } } },
-    { name: 'tieBreaker', shape: TieBreakerShape },
-    { name: 'lastManStanding', shape: { kind: 'bool' } },
-    { name: 'allowDownscale', shape: { kind: 'bool' } },
-    { name: 'expectedVotesTracking', shape: { kind: 'bool' } },
-  ],
-}
-
-export const LogStartShape: RecordShape = { kind: 'record', name: 'LogStart', tag: true, fields: [] }
-
-export const LogGapShape: RecordShape = { kind: 'record', name: 'LogGap', tag: true, fields: [] }
-
-export const LogVotesChangeShape: RecordShape = { kind: 'record', name: 'LogVotesChange', tag: true, fields: [] }
-
-export const LogLoadedShape: RecordShape = {
-  kind: 'record',
-  name: 'LogLoaded',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }],
-}
-
-export const LogStoredShape: RecordShape = {
-  kind: 'record',
-  name: 'LogStored',
-  tag: true,
-  fields: [{ name: 'seq', shape: { kind: 'int' } }],
-}
-
-export const LogGatherShape: RecordShape = {
-  kind: 'record',
-  name: 'LogGather',
-  tag: true,
-  fields: [{ name: 'cause', shape: { kind: 'option', of: CauseShape } }],
-}
-
-export const LogCommitShape: RecordShape = { kind: 'record', name: 'LogCommit', tag: true, fields: [] }
-
-export const LogRecoveryShape: RecordShape = { kind: 'record', name: 'LogRecovery', tag: true, fields: [] }
-
-export const LogOperationalShape: RecordShape = { kind: 'record', name: 'LogOperational', tag: true, fields: [] }
-
-export const LogPlaceShape: EnumShape = {
-  kind: 'enum',
-  name: 'LogPlace',
-  cases: [
-    { name: 'Unsure', fields: [] },
-    { name: 'Booting', fields: [] },
-    { name: 'Gathering', fields: [] },
-    { name: 'Committing', fields: [] },
-    { name: 'Recovering', fields: [] },
-    { name: 'Operating', fields: [] },
-  ],
-}
-
-export const LogLostShape: RecordShape = {
-  kind: 'record',
-  name: 'LogLost',
-  tag: true,
-  fields: [{ name: 'place', shape: LogPlaceShape }],
-}
-
-export const LogTransitionalShape: RecordShape = {
-  kind: 'record',
-  name: 'LogTransitional',
-  tag: true,
-  fields: [{ name: 'place', shape: { kind: 'int' } }, { name: 'member', shape: { kind: 'node' } }],
-}
-
-export const LogPositionShape: RecordShape = {
-  kind: 'record',
-  name: 'LogPosition',
-  tag: true,
-  fields: [{ name: 'place', shape: { kind: 'int' } }, { name: 'member', shape: { kind: 'node' } }],
-}
-
-export const LogPreviousShape: RecordShape = {
-  kind: 'record',
-  name: 'LogPrevious',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }],
-}
-
-export const LogFormedShape: RecordShape = {
-  kind: 'record',
-  name: 'LogFormed',
-  tag: true,
-  fields: [
-    { name: 'ring', shape: RingShape },
-    { name: 'joined', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'left', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-  ],
-}
-
-export const LogFormedByAddressShape: RecordShape = {
-  kind: 'record',
-  name: 'LogFormedByAddress',
-  tag: true,
-  fields: [
-    { name: 'ring', shape: RingShape },
-    { name: 'joined', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'left', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-  ],
-}
-
-export const LogLeaveHeardShape: RecordShape = {
-  kind: 'record',
-  name: 'LogLeaveHeard',
-  tag: true,
-  fields: [{ name: 'member', shape: { kind: 'node' } }],
-}
-
-export const LogLeaveMissedShape: RecordShape = {
-  kind: 'record',
-  name: 'LogLeaveMissed',
-  tag: true,
-  fields: [{ name: 'failed', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const LogSyncMembersShape: RecordShape = {
-  kind: 'record',
-  name: 'LogSyncMembers',
-  tag: true,
-  fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const LogSyncJoinedShape: RecordShape = {
-  kind: 'record',
-  name: 'LogSyncJoined',
-  tag: true,
-  fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const LogSyncLeftShape: RecordShape = {
-  kind: 'record',
-  name: 'LogSyncLeft',
-  tag: true,
-  fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const LogSyncBeginsShape: RecordShape = { kind: 'record', name: 'LogSyncBegins', tag: true, fields: [] }
-
-export const LogSyncCommittedShape: RecordShape = { kind: 'record', name: 'LogSyncCommitted', tag: true, fields: [] }
-
-export const LogSyncedShape: RecordShape = { kind: 'record', name: 'LogSynced', tag: true, fields: [] }
-
-export const LogPrimaryShape: RecordShape = {
-  kind: 'record',
-  name: 'LogPrimary',
-  tag: true,
-  fields: [{ name: 'primary', shape: { kind: 'bool' } }],
-}
-
-export const LogMembersShape: RecordShape = {
-  kind: 'record',
-  name: 'LogMembers',
-  tag: true,
-  fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const LoggedShape: RecordShape = {
-  kind: 'record',
-  name: 'Logged',
-  tag: false,
-  fields: [
-    { name: 'place', shape: LogPlaceShape },
-    { name: 'base', shape: LogPlaceShape },
-    { name: 'cause', shape: { kind: 'option', of: CauseShape } },
-    { name: 'hurried', shape: { kind: 'bool' } },
-    { name: 'detailed', shape: { kind: 'bool' } },
-    { name: 'detailedSync', shape: { kind: 'bool' } },
-    { name: 'seq', shape: { kind: 'int' } },
-    { name: 'stored', shape: { kind: 'int' } },
-    { name: 'ring', shape: { kind: 'option', of: RingShape } },
-    { name: 'members', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'due', shape: { kind: 'bool' } },
-    { name: 'complete', shape: { kind: 'bool' } },
-    { name: 'transitional', shape: { kind: 'list', of: { kind: 'node' } } },
-    { name: 'positions', shape: { kind: 'list', of: { kind: 'node' } } },
-    { name: 'olds', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape } },
-    { name: 'view', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'synced', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'done', shape: { kind: 'bool' } },
-    { name: 'came', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'went', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'leaves', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'left', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'owed', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'quorate', shape: { kind: 'option', of: { kind: 'bool' } } },
-  ],
-}
-
-export const MetShape: RecordShape = {
-  kind: 'record',
-  name: 'Met',
-  tag: false,
-  fields: [
-    { name: 'members', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'olds', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape } },
-    { name: 'from', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape } },
-    { name: 'moved', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'verdicts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
-  ],
-}
-
-const Logged$ = maker<Logged>(
-  'place',
-  'base',
-  'cause',
-  'hurried',
-  'detailed',
-  'detailedSync',
-  'seq',
-  'stored',
-  'ring',
-  'members',
-  'due',
-  'complete',
-  'transitional',
-  'positions',
-  'olds',
-  'view',
-  'synced',
-  'done',
-  'came',
-  'went',
-  'leaves',
-  'left',
-  'owed',
-  'quorate',
-)
 const Ring$ = maker<Ring>('rep', 'seq')
 const Met$ = maker<Met>('members', 'olds', 'from', 'moved', 'verdicts')
-
-/** The most nodes that corosync supports (PROCESSOR_COUNT_MAX). No list is longer. */
-export const mostNodes: number = 384
-
-/** Returns the state for a log that starts in the middle of a run. (spec/totem/properties/logs.mu:127) */
-export function unknown_(seq: number): Logged {
-  return Logged$({
-    place: 'Unsure',
-    base: 'Unsure',
-    cause: null,
-    hurried: false,
-    detailed: false,
-    detailedSync: false,
-    seq,
-    stored: -1,
-    ring: null,
-    members: null,
-    due: false,
-    complete: false,
-    transitional: List.of<NodeId>(),
-    positions: List.of<NodeId>(),
-    olds: emptyMap<NodeId, Ring>(),
-    view: null,
-    synced: null,
-    done: false,
-    came: emptySet<NodeId>(),
-    went: emptySet<NodeId>(),
-    leaves: null,
-    left: null,
-    owed: null,
-    quorate: null,
-  })
-}
-
-/**
- * Tests whether this cause for entering Gather is possible in the node's phase (see `totem/evs/gather`). A join that arrives in
- * Commit or Recovery is processed first, which may log a Gather or Commit of its own, and then interrupts the membership change.
- * After token loss a node first checks its interface, which may also be logged.
- * (spec/totem/properties/logs.mu:158)
- */
-export function fits(cause: Cause, n: Logged): boolean {
-  if (cause === 'InterfaceUp') return true
-  if (cause === 'MergeDuringJoin') return !n.hurried
-  if (cause === 'ConsensusTimeout') return n.place === 'Gathering'
-  if (cause === 'TokenLostInGather') return n.place === 'Gathering'
-  if (cause === 'ForeignInGather') return n.place === 'Gathering'
-  if (cause === 'MergeInGather') return n.place === 'Gathering'
-  if (cause === 'TokenLostInOperational') return n.place === 'Operating' || told(n, 'InterfaceUp', 'Operating')
-  if (cause === 'ForeignInOperational') return isUp(n.place)
-  if (cause === 'MergeInOperational') return isUp(n.place)
-  if (cause === 'JoinInOperational') return isUp(n.place)
-  if (cause === 'TokenLostInCommit') return n.place === 'Committing' && !n.hurried
-  if (cause === 'JoinInCommit') return n.place === 'Committing' && n.base === 'Committing' ||
-    told(n, 'MergeDuringJoin', 'Committing')
-  if (cause === 'TokenLostInRecovery') return n.place === 'Recovering' ||
-    n.hurried && n.base === 'Recovering' ||
-    told(n, 'MergeDuringJoin', 'Recovering')
-  if (cause === 'JoinInRecovery') return n.place === 'Gathering' && n.cause === 'TokenLostInRecovery'
-  return n.place === 'Operating' || n.place === 'Recovering'
-}
-
-/**
- * Tests whether the node entered Gather for this cause and from this phase.
- * (spec/totem/properties/logs.mu:177)
- */
-export function told(n: Logged, cause: Cause, from2: LogPlace): boolean {
-  return n.place === 'Gathering' && n.cause === cause && (n.base === from2 || n.base === 'Unsure')
-}
-
-/** Before its first ring, a node handles messages as in Operational. (spec/totem/properties/logs.mu:180) */
-export function isUp(place: LogPlace): boolean {
-  return place === 'Operating' || place === 'Booting'
-}
-
-/**
- * A node may be in any phase if its log omits the phases or has not shown one yet.
- * (spec/totem/properties/logs.mu:182)
- */
-export function mayBe(n: Logged, place: LogPlace): boolean {
-  return n.place === place || n.place === 'Unsure' || !n.detailed
-}
-
-/** Tests whether `a` is known and differs from `b`. (spec/totem/properties/logs.mu:185) */
-export function other(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): boolean {
-  return a !== null && !same(a, b)
-}
-
-/** spec/totem/properties/logs.mu:186 */
-export function ascends(ring: List<NodeId>, next: NodeId): boolean {
-  return ring.items.every(m => m < next)
-}
 
 export interface LogLawsConfig {}
 
@@ -652,7 +215,7 @@ function react(name: string): Reaction<LogLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/logs.mu:206 */
+/** spec/totem/properties/logs.mu:42 */
 function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   const { state } = x
   const waits = options.waitForAll ?? options.twoNode
@@ -660,7 +223,7 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
     options.allowDownscale ||
     options.expectedVotesTracking ||
     options.device !== null
-  const configured = sum(options.votes.values, '210:22')
+  const configured = sum(options.votes.values, '46:22')
   state.votes = x.wrote(26, options.votes)
   state.expected = x.wrote(27, options.expectedVotes ?? configured)
   state.pair = x.wrote(28, options.twoNode)
@@ -670,14 +233,14 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   state.mayDiffer = x.wrote(32, shifts || state.halves || waits)
 }
 
-/** spec/totem/properties/logs.mu:220 */
+/** spec/totem/properties/logs.mu:56 */
 function onLogVotesChange(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.countsLeast = x.wrote(33, false)
   state.countsMost = x.wrote(34, false)
 }
 
-/** spec/totem/properties/logs.mu:225 */
+/** spec/totem/properties/logs.mu:61 */
 function onLogStart(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -703,15 +266,15 @@ function onLogStart(x: LogLawsWork, node: NodeId): void {
 
 /**
  * The ring that was being formed may still be logged as installed after the gap.
- * (spec/totem/properties/logs.mu:242)
+ * (spec/totem/properties/logs.mu:78)
  */
 function onLogGap(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
-  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '244:50') : n.seq)))
+  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '80:50') : n.seq)))
 }
 
-/** spec/totem/properties/logs.mu:249 */
+/** spec/totem/properties/logs.mu:85 */
 function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -720,7 +283,7 @@ function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   state.nodes = x.wrote(39, put(state.nodes, node, alter(n, { seq: ring.seq, ring })))
 }
 
-/** spec/totem/properties/logs.mu:256 */
+/** spec/totem/properties/logs.mu:92 */
 function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -728,15 +291,15 @@ function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   state.nodes = x.wrote(41, put(state.nodes, node, alter(n, { seq, stored: seq })))
 }
 
-/** spec/totem/properties/logs.mu:264 */
+/** spec/totem/properties/logs.mu:100 */
 function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   x.assert(42, 'operationalNamesRing', !n.due)
   if (cause !== null) {
-    x.assert(43, 'causeFitsPhase', n.place === 'Unsure' || !n.detailed || fits(cause, n))
+    x.assert(43, 'causeFitsPhase', n.place === 'Unsure' || !n.detailed || isPossibleCause(cause, n))
   } else {}
-  x.assert(44, 'missedLeaveIsTold', !other(n.owed, emptySet<NodeId>()))
+  x.assert(44, 'missedLeaveIsTold', !differsFrom(n.owed, emptySet<NodeId>()))
   state.nodes = x.wrote(
     45,
     put(
@@ -755,13 +318,13 @@ function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:279 */
+/** spec/totem/properties/logs.mu:117 */
 function onLogLost(x: LogLawsWork, { place }: LogLost, node: NodeId): void {
   const n = logged(x, node)
   x.assert(46, 'lostInItsPhase', mayBe(n, place))
 }
 
-/** spec/totem/properties/logs.mu:283 */
+/** spec/totem/properties/logs.mu:121 */
 function onLogCommit(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -783,7 +346,7 @@ function onLogCommit(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:296 */
+/** spec/totem/properties/logs.mu:134 */
 function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -806,7 +369,7 @@ function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:309 */
+/** spec/totem/properties/logs.mu:147 */
 function onLogOperational(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -817,7 +380,7 @@ function onLogOperational(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:317 */
+/** spec/totem/properties/logs.mu:155 */
 function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -834,7 +397,7 @@ function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, n
   }
 }
 
-/** spec/totem/properties/logs.mu:331 */
+/** spec/totem/properties/logs.mu:169 */
 function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -846,12 +409,12 @@ function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: Nod
   }
 }
 
-/** All members receive the same commit token. (spec/totem/properties/logs.mu:341) */
+/** All members receive the same commit token. (spec/totem/properties/logs.mu:179) */
 function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   if (x.asked(64, n.complete && size(n.positions) !== 0)) {
-    const member = itemAt(n.positions, size(n.positions) - 1, '344:20')
+    const member = itemAt(n.positions, size(n.positions) - 1, '182:20')
     x.assert(65, 'listedInRecovery', n.place === 'Recovering' && !has(keysOf(n.olds), member))
     x.assert(66, 'comesFromItsRing', member !== node || n.ring === null || same(n.ring, old))
     state.nodes = x.wrote(
@@ -860,22 +423,22 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
     )
     if (x.asked(68, n.stored >= 0)) {
       x.assert(69, 'ringIsNew', old.seq < n.stored)
-      const ring = Ring$({ rep: itemAt(n.positions, 0, '350:30'), seq: n.stored })
-      const m = met(x, ring)
+      const ring = Ring$({ rep: itemAt(n.positions, 0, '188:30'), seq: n.stored })
+      const m = ringRecord(x, ring)
       x.assert(70, 'oneCommitToken', same(get(m.olds, member) ?? old, old))
       x.assert(71, 'comesAsCommitted', has(setOf<Ring>([old, justStarted(member)]), get(m.from, member) ?? old))
-      know(x, ring, alter(m, { olds: merge(m.olds, mapOf<NodeId, Ring>([[member, old]])) }))
+      storeRing(x, ring, alter(m, { olds: merge(m.olds, mapOf<NodeId, Ring>([[member, old]])) }))
     }
   }
 }
 
-/** spec/totem/properties/logs.mu:363 */
+/** spec/totem/properties/logs.mu:201 */
 function onLogSyncBegins(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.nodes = x.wrote(72, put(state.nodes, node, alter(logged(x, node), { detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:364 */
+/** spec/totem/properties/logs.mu:202 */
 function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -901,42 +464,42 @@ function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: Nod
   )
 }
 
-/** spec/totem/properties/logs.mu:385 */
+/** spec/totem/properties/logs.mu:223 */
 function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   x.assert(79, 'joinedAreMembers', n.view === null || subset(members, viewOf(n)))
   if (x.asked(80, isWhole(n))) {
-    x.assert(81, 'joinedIsDifference', !tellsJoined(n) || same(members, joinedOf(n, toSet(n.transitional))))
+    x.assert(81, 'joinedIsDifference', !knowsSyncViews(n) || same(members, joinedOf(n, toSet(n.transitional))))
   }
   state.nodes = x.wrote(82, put(state.nodes, node, alter(n, { came: members })))
 }
 
-/** spec/totem/properties/logs.mu:393 */
+/** spec/totem/properties/logs.mu:231 */
 function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   if (x.asked(83, isWhole(n))) {
-    x.assert(84, 'leftIsDifference', !tellsJoined(n) || same(members, leftOf(n, toSet(n.transitional))))
+    x.assert(84, 'leftIsDifference', !knowsSyncViews(n) || same(members, leftOf(n, toSet(n.transitional))))
   }
   state.nodes = x.wrote(85, put(state.nodes, node, alter(n, { went: members })))
 }
 
-/** spec/totem/properties/logs.mu:413 */
+/** spec/totem/properties/logs.mu:251 */
 function onLogFormed(x: LogLawsWork, { ring, joined, left }: LogFormed, node: NodeId): void {
   const n = logged(x, node)
   if (x.asked(86, n.view !== null)) {
-    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '415:57'))
+    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '253:57'))
   }
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:418 */
+/** spec/totem/properties/logs.mu:256 */
 function onLogFormedByAddress(x: LogLawsWork, { ring, joined, left }: LogFormedByAddress, node: NodeId): void {
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:498 */
+/** spec/totem/properties/logs.mu:336 */
 function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -948,32 +511,32 @@ function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId
   }
 }
 
-/** spec/totem/properties/logs.mu:505 */
+/** spec/totem/properties/logs.mu:343 */
 function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   x.assert(90, 'failedHaveLeft', n.left === null || subset(failed, n.left ?? emptySet<NodeId>()))
-  x.assert(91, 'missedLeaveIsTold', !other(n.owed, failed))
+  x.assert(91, 'missedLeaveIsTold', !differsFrom(n.owed, failed))
   state.nodes = x.wrote(92, put(state.nodes, node, alter(n, { owed: n.owed === null ? null : emptySet<NodeId>() })))
 }
 
-/** spec/totem/properties/logs.mu:514 */
+/** spec/totem/properties/logs.mu:352 */
 function onLogSyncCommitted(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   state.nodes = x.wrote(93, put(state.nodes, node, alter(n, { synced: n.view, done: true, detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:518 */
+/** spec/totem/properties/logs.mu:356 */
 function onLogSynced(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   x.assert(94, 'operationalNamesRing', !n.due)
-  x.assert(95, 'missedLeaveIsTold', !other(n.owed, emptySet<NodeId>()))
+  x.assert(95, 'missedLeaveIsTold', !differsFrom(n.owed, emptySet<NodeId>()))
   state.nodes = x.wrote(96, put(state.nodes, node, alter(n, { synced: n.view, done: true })))
 }
 
-/** spec/totem/properties/logs.mu:524 */
+/** spec/totem/properties/logs.mu:362 */
 function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -981,19 +544,19 @@ function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): vo
   state.nodes = x.wrote(98, put(state.nodes, node, alter(n, { quorate: primary })))
 }
 
-/** spec/totem/properties/logs.mu:529 */
+/** spec/totem/properties/logs.mu:367 */
 function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): void {
   const n = logged(x, node)
-  x.assert(99, 'verdictOfTheRing', !other(n.view, members))
+  x.assert(99, 'verdictOfTheRing', !differsFrom(n.view, members))
   if (x.asked(100, same(n.members, members) && size(members) !== 0)) {
     const quorate = n.quorate
     if (quorate !== null) {
-      judge(x, node, n, members, quorate)
+      checkQuorum(x, node, n, members, quorate)
     } else {}
   }
 }
 
-/** spec/totem/properties/logs.mu:419 */
+/** spec/totem/properties/logs.mu:257 */
 function install(
   x: LogLawsWork,
   node: NodeId,
@@ -1013,20 +576,20 @@ function install(
     x.assert(4, 'joinedAreMembers', n.view === null || subset(joined, viewOf(n)))
     const moved = without(viewOf(n), joined)
     if (left !== null) {
-      addsUp(x, n, joined, left)
+      checkDifference(x, n, joined, left)
     } else {}
     if (x.asked(5, n.view !== null)) {
-      x.assert(6, 'movedTogether', !n.due || !isToldWhole(n) || same(moved, toSet(n.transitional)))
+      x.assert(6, 'movedTogether', !n.due || !hasWholeToken(n) || same(moved, toSet(n.transitional)))
     }
-    if (x.asked(7, tellsJoined(n))) {
+    if (x.asked(7, knowsSyncViews(n))) {
       x.assert(8, 'joinedIsDifference', same(n.came, joinedOf(n, moved)))
       x.assert(9, 'leftIsDifference', same(n.went, leftOf(n, moved)))
     }
   } else {}
   if (x.asked(10, n.view !== null)) {
     const members = viewOf(n)
-    const m = met(x, ring)
-    x.assert(11, 'oneMembership', !other(m.members, members))
+    const m = ringRecord(x, ring)
+    x.assert(11, 'oneMembership', !differsFrom(m.members, members))
     x.assert(
       12,
       'oneRingOfSequence',
@@ -1034,7 +597,7 @@ function install(
         ([r, o]) => r.seq !== ring.seq || same(r, ring) || !meets(o.members ?? emptySet<NodeId>(), members)
       ),
     )
-    remember(x, node, ring, n, joined)
+    recordOrigin(x, node, ring, n, joined)
   }
   const gone = left ?? emptySet<NodeId>()
   state.nodes = x.wrote(
@@ -1062,9 +625,9 @@ function install(
 
 /**
  * Checks that the new membership is the old one, minus the nodes that left, plus those that joined.
- * (spec/totem/properties/logs.mu:468)
+ * (spec/totem/properties/logs.mu:306)
  */
-function addsUp(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
+function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
   const old = n.members
   if (old !== null) {
     x.assert(14, 'leftWereMembers', subset(went, old))
@@ -1078,29 +641,29 @@ function addsUp(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: Sorted
 
 /**
  * Records a node's previous ring. Two members must list each other as transitional exactly if they come from the same ring.
- * (spec/totem/properties/logs.mu:477)
+ * (spec/totem/properties/logs.mu:315)
  */
-function remember(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
-  const m = met(x, ring)
+function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
+  const m = ringRecord(x, ring)
   if (joined === null) {
-    know(x, ring, alter(m, { members: n.view }))
+    storeRing(x, ring, alter(m, { members: n.view }))
   } else {
     const moved = without(viewOf(n), joined)
     x.assert(16, 'comesAsCommitted', n.ring === null || get(m.olds, node) === null || same(get(m.olds, node), n.ring))
     const old = same(n.members, emptySet<NodeId>()) ? justStarted(node) : n.ring
     if (old === null) {
-      know(x, ring, alter(m, { members: n.view }))
+      storeRing(x, ring, alter(m, { members: n.view }))
     } else {
       x.assert(
         17,
         'movedTogether',
         pairs(m.from).every(
-          ([other2, theirs]) => other2 === node ||
-            has(moved, other2) === same(theirs, old) &&
-              has(get(m.moved, other2) ?? emptySet<NodeId>(), node) === same(theirs, old)
+          ([other, theirs]) => other === node ||
+            has(moved, other) === same(theirs, old) &&
+              has(get(m.moved, other) ?? emptySet<NodeId>(), node) === same(theirs, old)
         ),
       )
-      know(
+      storeRing(
         x,
         ring,
         alter(m, {
@@ -1113,24 +676,24 @@ function remember(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: S
   }
 }
 
-/** spec/totem/properties/logs.mu:536 */
-function judge(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
+/** spec/totem/properties/logs.mu:374 */
+function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
   const { state } = x
   const ring = n.ring
   if (ring !== null) {
-    const m = met(x, ring)
+    const m = ringRecord(x, ring)
     if (x.asked(18, !has(m.verdicts, node))) {
       x.assert(19, 'oneVerdict', state.mayDiffer || m.verdicts.values.every(theirs => theirs === quorate))
-      know(x, ring, alter(m, { verdicts: merge(m.verdicts, mapOf<NodeId, boolean>([[node, quorate]])) }))
+      storeRing(x, ring, alter(m, { verdicts: merge(m.verdicts, mapOf<NodeId, boolean>([[node, quorate]])) }))
     }
   } else {}
-  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '545:17')
+  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '383:17')
   const needed = Math.max(
-    div(int(state.expected + 2, '547:23'), 2, '547:22'),
-    div(int(total + 2, '547:45'), 2, '547:44'),
+    div(int(state.expected + 2, '385:23'), 2, '385:22'),
+    div(int(total + 2, '385:45'), 2, '385:44'),
   )
   const most: number = state.pair && size(members) <= 2 ? 1 : needed
-  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '550:42')) : most
+  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '388:42')) : most
   if (x.asked(20, subset(members, keysOf(state.votes)))) {
     x.assert(21, 'quorateHasVotes', !state.countsLeast || !quorate || total >= least2)
     x.assert(22, 'votesMakeQuorate', !state.countsMost || quorate || total < most)
@@ -1139,24 +702,24 @@ function judge(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeI
 
 /**
  * Stores a ring's record. At most 256 rings are kept, and those with the lowest sequence number are dropped first.
- * (spec/totem/properties/logs.mu:558)
+ * (spec/totem/properties/logs.mu:396)
  */
-function know(x: LogLawsWork, ring: Ring, m: Met): void {
+function storeRing(x: LogLawsWork, ring: Ring, m: Met): void {
   const { state } = x
   if (x.asked(23, !has(state.rings, ring) && size(state.rings) >= 256)) {
-    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '560:18')
+    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '398:18')
     state.rings = x.wrote(24, keepPairs(state.rings, (r2, one) => r2.seq > edge))
   }
   state.rings = x.wrote(25, put(state.rings, ring, m))
 }
 
-/** spec/totem/properties/logs.mu:203 */
+/** spec/totem/properties/logs.mu:38 */
 function logged({ state }: LogLawsReading, node: NodeId): Logged {
   return get(state.nodes, node) ?? unknown_(-1)
 }
 
-/** spec/totem/properties/logs.mu:204 */
-function met({ state }: LogLawsReading, ring: Ring): Met {
+/** spec/totem/properties/logs.mu:39 */
+function ringRecord({ state }: LogLawsReading, ring: Ring): Met {
   return get(state.rings, ring) ??
     Met$({
       members: null,
@@ -1167,7 +730,7 @@ function met({ state }: LogLawsReading, ring: Ring): Met {
     })
 }
 
-/** spec/totem/properties/logs.mu:327 */
+/** spec/totem/properties/logs.mu:165 */
 function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
   if (all === null) return null
   return has(all, member)
@@ -1175,13 +738,13 @@ function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
 
 /**
  * Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token.
- * (spec/totem/properties/logs.mu:359)
+ * (spec/totem/properties/logs.mu:197)
  */
 function isWhole(n: Logged): boolean {
   return n.complete && n.place === 'Recovering' && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Returns the transitional membership according to the commit token. (spec/totem/properties/logs.mu:382) */
+/** Returns the transitional membership according to the commit token. (spec/totem/properties/logs.mu:220) */
 function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(n.olds).filter(([m, old]) => same(old, get(n.olds, node)) && isIn(n.members, m) === true).map(
@@ -1190,46 +753,46 @@ function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   )
 }
 
-/** spec/totem/properties/logs.mu:400 */
+/** spec/totem/properties/logs.mu:238 */
 function viewOf(n: Logged): SortedSet<NodeId> {
   const them = n.view
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:404 */
+/** spec/totem/properties/logs.mu:242 */
 function syncedOf(n: Logged): SortedSet<NodeId> {
   const them = n.synced
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:408 */
-function tellsJoined(n: Logged): boolean {
+/** spec/totem/properties/logs.mu:246 */
+function knowsSyncViews(n: Logged): boolean {
   return n.view !== null && n.synced !== null
 }
 
 /**
  * A synchronised member outside the transitional membership counts as having left, even if it is in the new ring.
- * (spec/totem/properties/logs.mu:410)
+ * (spec/totem/properties/logs.mu:248)
  */
 function leftOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(syncedOf(n), moved)
 }
 
-/** spec/totem/properties/logs.mu:411 */
+/** spec/totem/properties/logs.mu:249 */
 function joinedOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(viewOf(n), intersect(syncedOf(n), moved))
 }
 
-/** spec/totem/properties/logs.mu:465 */
-function isToldWhole(n: Logged): boolean {
+/** spec/totem/properties/logs.mu:303 */
+function hasWholeToken(n: Logged): boolean {
   return n.complete && size(n.positions) !== 0 && same(toSet(n.positions), keysOf(n.olds))
 }
 
 /**
  * Returns a placeholder for the old ring of a node that has just started. No other node shares that ring.
- * (spec/totem/properties/logs.mu:475)
+ * (spec/totem/properties/logs.mu:313)
  */
 function justStarted(node: NodeId): Ring {
   return Ring$({ rep: node, seq: -1 })
@@ -1242,107 +805,107 @@ const settings: Settings<LogLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 421, column: 33, text: 'n.due or n.place == Operating or n.place == Unsure or not n.detailed' },
-  /* 1 */ { kind: 'if', file, line: 422, column: 8, text: 'n.stored >= 0' },
-  /* 2 */ { kind: 'assert', file, line: 423, column: 28, text: 'ring.seq == n.stored' },
-  /* 3 */ { kind: 'assert', file, line: 425, column: 28, text: 'ring.seq > n.seq' },
-  /* 4 */ { kind: 'assert', file, line: 428, column: 32, text: 'n.view == None or came subset viewOf(n)' },
-  /* 5 */ { kind: 'if', file, line: 431, column: 10, text: 'n.view != None' },
-  /* 6 */ { kind: 'assert', file, line: 432, column: 31, text: 'n.due implies not isToldWhole(n) or moved == toSet(n.transitional)' },
-  /* 7 */ { kind: 'if', file, line: 434, column: 10, text: 'tellsJoined(n)' },
-  /* 8 */ { kind: 'assert', file, line: 435, column: 36, text: 'n.came == joinedOf(n, moved)' },
-  /* 9 */ { kind: 'assert', file, line: 436, column: 34, text: 'n.went == leftOf(n, moved)' },
-  /* 10 */ { kind: 'if', file, line: 439, column: 8, text: 'n.view != None' },
-  /* 11 */ { kind: 'assert', file, line: 442, column: 29, text: 'not other(m.members, members)' },
-  /* 12 */ { kind: 'assert', file, line: 445, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
-  /* 13 */ { kind: 'assign', file, line: 449, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: n.due, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, due: false, complete: false, left: left, owed: if n.due and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.due then Some({}) else None }', field: 'nodes' },
-  /* 14 */ { kind: 'assert', file, line: 470, column: 31, text: 'went subset old' },
-  /* 15 */ { kind: 'assert', file, line: 471, column: 28, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
-  /* 16 */ { kind: 'assert', file, line: 483, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
-  /* 17 */ { kind: 'assert', file, line: 488, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
-  /* 18 */ { kind: 'if', file, line: 539, column: 10, text: 'node not in m.verdicts' },
-  /* 19 */ { kind: 'assert', file, line: 541, column: 28, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
-  /* 20 */ { kind: 'if', file, line: 551, column: 8, text: 'members subset keys(votes)' },
-  /* 21 */ { kind: 'assert', file, line: 552, column: 31, text: 'not countsLeast or not quorate or total >= least' },
-  /* 22 */ { kind: 'assert', file, line: 553, column: 32, text: 'not countsMost or quorate or total < most' },
-  /* 23 */ { kind: 'if', file, line: 559, column: 8, text: 'ring not in rings and size(rings) >= 256' },
-  /* 24 */ { kind: 'assign', file, line: 561, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
-  /* 25 */ { kind: 'assign', file, line: 563, column: 5, text: 'rings[ring] := m', field: 'rings' },
-  /* 26 */ { kind: 'assign', file, line: 211, column: 5, text: 'votes := options.votes', field: 'votes' },
-  /* 27 */ { kind: 'assign', file, line: 212, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
-  /* 28 */ { kind: 'assign', file, line: 213, column: 5, text: 'pair := options.twoNode', field: 'pair' },
-  /* 29 */ { kind: 'assign', file, line: 214, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
-  /* 30 */ { kind: 'assign', file, line: 215, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
-  /* 31 */ { kind: 'assign', file, line: 217, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
-  /* 32 */ { kind: 'assign', file, line: 218, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
-  /* 33 */ { kind: 'assign', file, line: 221, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
-  /* 34 */ { kind: 'assign', file, line: 222, column: 5, text: 'countsMost := false', field: 'countsMost' },
-  /* 35 */ { kind: 'assign', file, line: 227, column: 5, text: 'nodes[node] := unknown( n.seq ) with { place: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), owed: Some({}), quorate: Some(false) }', field: 'nodes' },
-  /* 36 */ { kind: 'assign', file, line: 244, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
-  /* 37 */ { kind: 'assert', file, line: 251, column: 29, text: 'ring.rep == node' },
-  /* 38 */ { kind: 'assert', file, line: 253, column: 26, text: 'ring.seq > n.seq' },
-  /* 39 */ { kind: 'assign', file, line: 254, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
-  /* 40 */ { kind: 'assert', file, line: 258, column: 26, text: 'seq > n.seq' },
-  /* 41 */ { kind: 'assign', file, line: 259, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
-  /* 42 */ { kind: 'assert', file, line: 266, column: 34, text: 'not n.due' },
-  /* 43 */ { kind: 'assert', file, line: 267, column: 50, text: 'n.place == Unsure or not n.detailed or fits(c, n)' },
-  /* 44 */ { kind: 'assert', file, line: 268, column: 31, text: 'not other(n.owed, {})' },
-  /* 45 */ { kind: 'assign', file, line: 269, column: 5, text: 'nodes[node] := n with { place: Gathering, base: if n.hurried then n.base else if n.detailed then n.place else Unsure, cause: cause, hurried: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
-  /* 46 */ { kind: 'assert', file, line: 281, column: 28, text: 'mayBe(n, place)' },
-  /* 47 */ { kind: 'assert', file, line: 287, column: 31, text: 'mayBe(n, Gathering) or again' },
-  /* 48 */ { kind: 'assign', file, line: 288, column: 5, text: 'nodes[node] := n with { place: Committing, base: if again then n.place else Committing, hurried: again, detailed: true, complete: false }', field: 'nodes' },
-  /* 49 */ { kind: 'assert', file, line: 298, column: 33, text: 'mayBe(n, Committing) and not n.hurried' },
-  /* 50 */ { kind: 'assign', file, line: 299, column: 5, text: 'nodes[node] := n with { place: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
-  /* 51 */ { kind: 'assert', file, line: 311, column: 38, text: 'mayBe(n, Recovering)' },
-  /* 52 */ { kind: 'assign', file, line: 312, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: true, due: true }', field: 'nodes' },
-  /* 53 */ { kind: 'if', file, line: 319, column: 8, text: 'n.complete' },
-  /* 54 */ { kind: 'assert', file, line: 320, column: 32, text: 'n.place == Recovering and place == size(n.transitional) and n.positions == []' },
-  /* 55 */ { kind: 'assert', file, line: 321, column: 28, text: 'place < mostNodes' },
-  /* 56 */ { kind: 'assert', file, line: 322, column: 25, text: 'ascends(n.transitional, member)' },
-  /* 57 */ { kind: 'assert', file, line: 323, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
-  /* 58 */ { kind: 'assign', file, line: 324, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
-  /* 59 */ { kind: 'if', file, line: 333, column: 8, text: 'n.complete' },
-  /* 60 */ { kind: 'assert', file, line: 334, column: 32, text: 'n.place == Recovering and place == size(n.positions) and size(n.olds) == place' },
-  /* 61 */ { kind: 'assert', file, line: 335, column: 28, text: 'place < mostNodes' },
-  /* 62 */ { kind: 'assert', file, line: 336, column: 25, text: 'ascends(n.positions, member)' },
-  /* 63 */ { kind: 'assign', file, line: 337, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
-  /* 64 */ { kind: 'if', file, line: 343, column: 8, text: 'n.complete and n.positions != []' },
-  /* 65 */ { kind: 'assert', file, line: 345, column: 32, text: 'n.place == Recovering and member not in keys(n.olds)' },
-  /* 66 */ { kind: 'assert', file, line: 346, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
-  /* 67 */ { kind: 'assign', file, line: 347, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
-  /* 68 */ { kind: 'if', file, line: 348, column: 10, text: 'n.stored >= 0' },
-  /* 69 */ { kind: 'assert', file, line: 349, column: 27, text: 'old.seq < n.stored' },
-  /* 70 */ { kind: 'assert', file, line: 352, column: 32, text: 'get(m.olds, member) ?? old == old' },
-  /* 71 */ { kind: 'assert', file, line: 353, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
-  /* 72 */ { kind: 'assign', file, line: 363, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
-  /* 73 */ { kind: 'assert', file, line: 366, column: 23, text: 'node in members' },
-  /* 74 */ { kind: 'assert', file, line: 367, column: 30, text: 'mayBe(n, Recovering) or n.place == Operating and not n.due' },
-  /* 75 */ { kind: 'if', file, line: 368, column: 8, text: 'n.complete and n.place == Recovering' },
-  /* 76 */ { kind: 'assert', file, line: 369, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
-  /* 77 */ { kind: 'assert', file, line: 370, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
-  /* 78 */ { kind: 'assign', file, line: 372, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
-  /* 79 */ { kind: 'assert', file, line: 387, column: 30, text: 'n.view == None or members subset viewOf(n)' },
-  /* 80 */ { kind: 'if', file, line: 388, column: 8, text: 'isWhole(n)' },
-  /* 81 */ { kind: 'assert', file, line: 389, column: 34, text: 'not tellsJoined(n) or members == joinedOf(n, toSet(n.transitional))' },
-  /* 82 */ { kind: 'assign', file, line: 391, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
-  /* 83 */ { kind: 'if', file, line: 395, column: 8, text: 'isWhole(n)' },
-  /* 84 */ { kind: 'assert', file, line: 396, column: 32, text: 'not tellsJoined(n) or members == leftOf(n, toSet(n.transitional))' },
-  /* 85 */ { kind: 'assign', file, line: 398, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
-  /* 86 */ { kind: 'if', file, line: 415, column: 8, text: 'n.view != None' },
-  /* 87 */ { kind: 'assert', file, line: 415, column: 45, text: 'ring.rep == min(viewOf(n))' },
-  /* 88 */ { kind: 'if', file, line: 501, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
-  /* 89 */ { kind: 'assign', file, line: 502, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
-  /* 90 */ { kind: 'assert', file, line: 507, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
-  /* 91 */ { kind: 'assert', file, line: 508, column: 31, text: 'not other(n.owed, failed)' },
-  /* 92 */ { kind: 'assign', file, line: 509, column: 5, text: 'nodes[node] := n with { owed: if n.owed == None then None else Some({}) }', field: 'nodes' },
-  /* 93 */ { kind: 'assign', file, line: 516, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
-  /* 94 */ { kind: 'assert', file, line: 520, column: 34, text: 'not n.due' },
-  /* 95 */ { kind: 'assert', file, line: 521, column: 31, text: 'not other(n.owed, {})' },
-  /* 96 */ { kind: 'assign', file, line: 522, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
-  /* 97 */ { kind: 'assert', file, line: 526, column: 26, text: 'n.quorate != Some(primary)' },
-  /* 98 */ { kind: 'assign', file, line: 527, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
-  /* 99 */ { kind: 'assert', file, line: 531, column: 30, text: 'not other(n.view, members)' },
-  /* 100 */ { kind: 'if', file, line: 532, column: 8, text: 'n.members == Some(members) and members != {}' },
+  /* 0 */ { kind: 'assert', file, line: 259, column: 33, text: 'n.awaitsRingId or n.inPhase == Operating or n.inPhase == Unsure or not n.detailed' },
+  /* 1 */ { kind: 'if', file, line: 260, column: 8, text: 'n.stored >= 0' },
+  /* 2 */ { kind: 'assert', file, line: 261, column: 28, text: 'ring.seq == n.stored' },
+  /* 3 */ { kind: 'assert', file, line: 263, column: 28, text: 'ring.seq > n.seq' },
+  /* 4 */ { kind: 'assert', file, line: 266, column: 32, text: 'n.view == None or came subset viewOf(n)' },
+  /* 5 */ { kind: 'if', file, line: 269, column: 10, text: 'n.view != None' },
+  /* 6 */ { kind: 'assert', file, line: 270, column: 31, text: 'n.awaitsRingId implies not hasWholeToken(n) or moved == toSet(n.transitional)' },
+  /* 7 */ { kind: 'if', file, line: 272, column: 10, text: 'knowsSyncViews(n)' },
+  /* 8 */ { kind: 'assert', file, line: 273, column: 36, text: 'n.came == joinedOf(n, moved)' },
+  /* 9 */ { kind: 'assert', file, line: 274, column: 34, text: 'n.went == leftOf(n, moved)' },
+  /* 10 */ { kind: 'if', file, line: 277, column: 8, text: 'n.view != None' },
+  /* 11 */ { kind: 'assert', file, line: 280, column: 29, text: 'not differsFrom(m.members, members)' },
+  /* 12 */ { kind: 'assert', file, line: 283, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
+  /* 13 */ { kind: 'assign', file, line: 287, column: 5, text: 'nodes[node] := n with { inPhase: Operating, base: Operating, detailed: n.awaitsRingId, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, awaitsRingId: false, complete: false, left: left, unreported: if n.awaitsRingId and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.awaitsRingId then Some({}) else None }', field: 'nodes' },
+  /* 14 */ { kind: 'assert', file, line: 308, column: 31, text: 'went subset old' },
+  /* 15 */ { kind: 'assert', file, line: 309, column: 28, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
+  /* 16 */ { kind: 'assert', file, line: 321, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
+  /* 17 */ { kind: 'assert', file, line: 326, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
+  /* 18 */ { kind: 'if', file, line: 377, column: 10, text: 'node not in m.verdicts' },
+  /* 19 */ { kind: 'assert', file, line: 379, column: 28, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
+  /* 20 */ { kind: 'if', file, line: 389, column: 8, text: 'members subset keys(votes)' },
+  /* 21 */ { kind: 'assert', file, line: 390, column: 31, text: 'not countsLeast or not quorate or total >= least' },
+  /* 22 */ { kind: 'assert', file, line: 391, column: 32, text: 'not countsMost or quorate or total < most' },
+  /* 23 */ { kind: 'if', file, line: 397, column: 8, text: 'ring not in rings and size(rings) >= 256' },
+  /* 24 */ { kind: 'assign', file, line: 399, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
+  /* 25 */ { kind: 'assign', file, line: 401, column: 5, text: 'rings[ring] := m', field: 'rings' },
+  /* 26 */ { kind: 'assign', file, line: 47, column: 5, text: 'votes := options.votes', field: 'votes' },
+  /* 27 */ { kind: 'assign', file, line: 48, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
+  /* 28 */ { kind: 'assign', file, line: 49, column: 5, text: 'pair := options.twoNode', field: 'pair' },
+  /* 29 */ { kind: 'assign', file, line: 50, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
+  /* 30 */ { kind: 'assign', file, line: 51, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
+  /* 31 */ { kind: 'assign', file, line: 53, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
+  /* 32 */ { kind: 'assign', file, line: 54, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
+  /* 33 */ { kind: 'assign', file, line: 57, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
+  /* 34 */ { kind: 'assign', file, line: 58, column: 5, text: 'countsMost := false', field: 'countsMost' },
+  /* 35 */ { kind: 'assign', file, line: 63, column: 5, text: 'nodes[node] := unknown( n.seq ) with { inPhase: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), unreported: Some({}), quorate: Some(false) }', field: 'nodes' },
+  /* 36 */ { kind: 'assign', file, line: 80, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
+  /* 37 */ { kind: 'assert', file, line: 87, column: 29, text: 'ring.rep == node' },
+  /* 38 */ { kind: 'assert', file, line: 89, column: 26, text: 'ring.seq > n.seq' },
+  /* 39 */ { kind: 'assign', file, line: 90, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
+  /* 40 */ { kind: 'assert', file, line: 94, column: 26, text: 'seq > n.seq' },
+  /* 41 */ { kind: 'assign', file, line: 95, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
+  /* 42 */ { kind: 'assert', file, line: 102, column: 34, text: 'not n.awaitsRingId' },
+  /* 43 */ { kind: 'assert', file, line: 104, column: 30, text: 'n.inPhase == Unsure or not n.detailed or isPossibleCause(c, n)' },
+  /* 44 */ { kind: 'assert', file, line: 106, column: 31, text: 'not differsFrom(n.unreported, {})' },
+  /* 45 */ { kind: 'assign', file, line: 107, column: 5, text: 'nodes[node] := n with { inPhase: Gathering, base: if n.mustGather then n.base else if n.detailed then n.inPhase else Unsure, cause: cause, mustGather: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
+  /* 46 */ { kind: 'assert', file, line: 119, column: 28, text: 'mayBe(n, place)' },
+  /* 47 */ { kind: 'assert', file, line: 125, column: 31, text: 'mayBe(n, Gathering) or again' },
+  /* 48 */ { kind: 'assign', file, line: 126, column: 5, text: 'nodes[node] := n with { inPhase: Committing, base: if again then n.inPhase else Committing, mustGather: again, detailed: true, complete: false }', field: 'nodes' },
+  /* 49 */ { kind: 'assert', file, line: 136, column: 33, text: 'mayBe(n, Committing) and not n.mustGather' },
+  /* 50 */ { kind: 'assign', file, line: 137, column: 5, text: 'nodes[node] := n with { inPhase: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
+  /* 51 */ { kind: 'assert', file, line: 149, column: 38, text: 'mayBe(n, Recovering)' },
+  /* 52 */ { kind: 'assign', file, line: 150, column: 5, text: 'nodes[node] := n with { inPhase: Operating, base: Operating, detailed: true, awaitsRingId: true }', field: 'nodes' },
+  /* 53 */ { kind: 'if', file, line: 157, column: 8, text: 'n.complete' },
+  /* 54 */ { kind: 'assert', file, line: 158, column: 32, text: 'n.inPhase == Recovering and place == size(n.transitional) and n.positions == []' },
+  /* 55 */ { kind: 'assert', file, line: 159, column: 28, text: 'place < mostNodes' },
+  /* 56 */ { kind: 'assert', file, line: 160, column: 25, text: 'ascends(n.transitional, member)' },
+  /* 57 */ { kind: 'assert', file, line: 161, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
+  /* 58 */ { kind: 'assign', file, line: 162, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
+  /* 59 */ { kind: 'if', file, line: 171, column: 8, text: 'n.complete' },
+  /* 60 */ { kind: 'assert', file, line: 172, column: 32, text: 'n.inPhase == Recovering and place == size(n.positions) and size(n.olds) == place' },
+  /* 61 */ { kind: 'assert', file, line: 173, column: 28, text: 'place < mostNodes' },
+  /* 62 */ { kind: 'assert', file, line: 174, column: 25, text: 'ascends(n.positions, member)' },
+  /* 63 */ { kind: 'assign', file, line: 175, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
+  /* 64 */ { kind: 'if', file, line: 181, column: 8, text: 'n.complete and n.positions != []' },
+  /* 65 */ { kind: 'assert', file, line: 183, column: 32, text: 'n.inPhase == Recovering and member not in keys(n.olds)' },
+  /* 66 */ { kind: 'assert', file, line: 184, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
+  /* 67 */ { kind: 'assign', file, line: 185, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
+  /* 68 */ { kind: 'if', file, line: 186, column: 10, text: 'n.stored >= 0' },
+  /* 69 */ { kind: 'assert', file, line: 187, column: 27, text: 'old.seq < n.stored' },
+  /* 70 */ { kind: 'assert', file, line: 190, column: 32, text: 'get(m.olds, member) ?? old == old' },
+  /* 71 */ { kind: 'assert', file, line: 191, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
+  /* 72 */ { kind: 'assign', file, line: 201, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
+  /* 73 */ { kind: 'assert', file, line: 204, column: 23, text: 'node in members' },
+  /* 74 */ { kind: 'assert', file, line: 205, column: 30, text: 'mayBe(n, Recovering) or n.inPhase == Operating and not n.awaitsRingId' },
+  /* 75 */ { kind: 'if', file, line: 206, column: 8, text: 'n.complete and n.inPhase == Recovering' },
+  /* 76 */ { kind: 'assert', file, line: 207, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
+  /* 77 */ { kind: 'assert', file, line: 208, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
+  /* 78 */ { kind: 'assign', file, line: 210, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
+  /* 79 */ { kind: 'assert', file, line: 225, column: 30, text: 'n.view == None or members subset viewOf(n)' },
+  /* 80 */ { kind: 'if', file, line: 226, column: 8, text: 'isWhole(n)' },
+  /* 81 */ { kind: 'assert', file, line: 227, column: 34, text: 'not knowsSyncViews(n) or members == joinedOf(n, toSet(n.transitional))' },
+  /* 82 */ { kind: 'assign', file, line: 229, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
+  /* 83 */ { kind: 'if', file, line: 233, column: 8, text: 'isWhole(n)' },
+  /* 84 */ { kind: 'assert', file, line: 234, column: 32, text: 'not knowsSyncViews(n) or members == leftOf(n, toSet(n.transitional))' },
+  /* 85 */ { kind: 'assign', file, line: 236, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
+  /* 86 */ { kind: 'if', file, line: 253, column: 8, text: 'n.view != None' },
+  /* 87 */ { kind: 'assert', file, line: 253, column: 45, text: 'ring.rep == min(viewOf(n))' },
+  /* 88 */ { kind: 'if', file, line: 339, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
+  /* 89 */ { kind: 'assign', file, line: 340, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
+  /* 90 */ { kind: 'assert', file, line: 345, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
+  /* 91 */ { kind: 'assert', file, line: 346, column: 31, text: 'not differsFrom(n.unreported, failed)' },
+  /* 92 */ { kind: 'assign', file, line: 347, column: 5, text: 'nodes[node] := n with { unreported: if n.unreported == None then None else Some({}) }', field: 'nodes' },
+  /* 93 */ { kind: 'assign', file, line: 354, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
+  /* 94 */ { kind: 'assert', file, line: 358, column: 34, text: 'not n.awaitsRingId' },
+  /* 95 */ { kind: 'assert', file, line: 359, column: 31, text: 'not differsFrom(n.unreported, {})' },
+  /* 96 */ { kind: 'assign', file, line: 360, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
+  /* 97 */ { kind: 'assert', file, line: 364, column: 26, text: 'n.quorate != Some(primary)' },
+  /* 98 */ { kind: 'assign', file, line: 365, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
+  /* 99 */ { kind: 'assert', file, line: 369, column: 30, text: 'not differsFrom(n.view, members)' },
+  /* 100 */ { kind: 'if', file, line: 370, column: 8, text: 'n.members == Some(members) and members != {}' },
 ]
 
 const rules: Rules<LogLawsConfig, LogLawsState> = {
@@ -1362,12 +925,12 @@ const rules: Rules<LogLawsConfig, LogLawsState> = {
   draft: (before, write) => produce<LogLawsState, Open<LogLawsState>>(before, write),
 }
 
-/** spec/totem/properties/logs.mu:188 */
+/** spec/totem/properties/logs.mu:23 */
 export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: '13b8f1396d39d8001292b05e7e0c51de000ee8b01d72bf2512f6030b4868b02f',
+  hash: 'e884a017c64e37daf505044cf3c05c25ee6232e1acae0cc978c8c21edfd4b7f7',
   config: settings.fields,
   phases: [],
   state: rules.state,

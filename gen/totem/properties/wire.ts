@@ -42,7 +42,7 @@ import {
   JoinShape,
   type Token,
   TokenShape,
-} from '../../totem/evs.ts'
+} from '../../totem/evs/messages.ts'
 import { type Mcasted, McastedShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /**
@@ -348,8 +348,8 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
     next = alter(next, { top: token.hop, visit: emptyMap<number, number>() })
   }
   x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '149:47')) > next.recovered)
-  know(x, token.ring, next)
-  heard(x, node, token.ring.seq)
+  storeRing(x, token.ring, next)
+  noteRingSeq(x, node, token.ring.seq)
 }
 
 /** spec/totem/properties/wire.mu:173 */
@@ -399,15 +399,19 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
     } else {
       next = alter(next, { firstPlain: Math.min(w.firstPlain ?? of2.seq, of2.seq) })
     }
-    x.assert(33, 'piecesGoOn', goOn(lastBefore(w.mcasts, of2), of2) && goOn(of2, firstBehind(w.mcasts, of2)))
-    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '215:49')) > next.recovered)
-    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '216:48')) > next.lastOld)
+    x.assert(
+      33,
+      'piecesGoOn',
+      isContinued(lastBefore(w.mcasts, of2), of2) && isContinued(of2, firstAfter(w.mcasts, of2)),
+    )
+    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '216:49')) > next.recovered)
+    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '217:48')) > next.lastOld)
   }
-  know(x, of2.ring, next)
-  heard(x, node, of2.ring.seq)
+  storeRing(x, of2.ring, next)
+  noteRingSeq(x, node, of2.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:258 */
+/** spec/totem/properties/wire.mu:259 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
@@ -417,64 +421,64 @@ function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:266 */
+/** spec/totem/properties/wire.mu:267 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
   x.assert(38, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
   x.assert(39, 'speaksOfItself', join.leaving ? !has(join.proc, node) && has(join.failed, node) : has(join.proc, node))
-  heard(x, node, join.ringSeq)
+  noteRingSeq(x, node, join.ringSeq)
   if (x.asked(40, (get(state.leftAt, node) ?? -1) < join.ringSeq)) {
     state.leftAt = x.wrote(41, put(state.leftAt, node, join.ringSeq))
     forget(x)
   }
 }
 
-/** spec/totem/properties/wire.mu:277 */
+/** spec/totem/properties/wire.mu:278 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
   const count = size(token.members)
   x.assert(42, 'leftForGood', token.ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '281:25') === token.ring.rep)
+  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '282:25') === token.ring.rep)
   x.assert(44, 'oneMembership', size(w.members) === 0 || same(w.members, token.members))
-  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '285:78'))
-  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '286:65')) === node)
+  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '286:78'))
+  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '287:65')) === node)
   x.assert(47, 'filledByPosition', token.index === Math.min(token.hop, count))
   x.assert(48, 'passedToNext', dest === null || dest === turnOf(token.members, token.hop))
   x.assert(
     49,
     'entriesStay',
     indices(token.entries).items.every(
-      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '290:77'), itemAt(w.entries, i, '290:95'))
+      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '291:77'), itemAt(w.entries, i, '291:95'))
     ),
   )
   x.assert(50, 'ringIsNew', token.entries.items.every(e => e.oldRing.seq < token.ring.seq))
-  know(
+  storeRing(
     x,
     token.ring,
     alter(w, { members: token.members, entries: size(token.entries) > size(w.entries) ? token.entries : w.entries }),
   )
-  heard(x, node, token.ring.seq)
+  noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:302 */
+/** spec/totem/properties/wire.mu:303 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
   x.assert(51, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
   x.assert(52, 'spokenByRep', node === ring.rep)
-  heard(x, node, ring.seq)
+  noteRingSeq(x, node, ring.seq)
 }
 
 /**
  * A node may send this for a ring that it has left, since it does not know whether the token is still held there.
- * (spec/totem/properties/wire.mu:308)
+ * (spec/totem/properties/wire.mu:309)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
   x.assert(53, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/totem/properties/wire.mu:312 */
-function heard(x: WireLawsWork, node: NodeId, seq: number): void {
+/** spec/totem/properties/wire.mu:313 */
+function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
     state.said = x.wrote(1, put(state.said, node, seq))
@@ -483,14 +487,14 @@ function heard(x: WireLawsWork, node: NodeId, seq: number): void {
 
 /**
  * Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
- * (spec/totem/properties/wire.mu:317)
+ * (spec/totem/properties/wire.mu:318)
  */
-function know(x: WireLawsWork, ring: Ring, w: Watched): void {
+function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
-    state.met = x.wrote(3, int(state.met + 1, '319:14'))
+    state.met = x.wrote(3, int(state.met + 1, '320:20'))
     if (x.asked(4, size(state.rings) >= 32)) {
-      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '321:22')
+      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '322:22')
       state.rings = x.wrote(5, keepPairs(state.rings, (r, one2) => one2.born !== oldest))
     }
   }
@@ -499,7 +503,7 @@ function know(x: WireLawsWork, ring: Ring, w: Watched): void {
 
 /**
  * Drops each ring that all its members have left. If the members are unknown, the representative alone counts.
- * (spec/totem/properties/wire.mu:329)
+ * (spec/totem/properties/wire.mu:330)
  */
 function forget(x: WireLawsWork): void {
   const { state } = x
@@ -565,7 +569,7 @@ function countOf(w: Watched, hop: number): number {
  * four visits, and for four more after a token with `moreOld`. (spec/totem/properties/wire.mu:115)
  */
 function recoveryUntil(w: Watched): number {
-  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '115:71')
+  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '115:76')
 }
 
 /** spec/totem/properties/wire.mu:154 */
@@ -592,33 +596,33 @@ function madeBy(w: Watched, seq: number, node: NodeId): boolean {
 
 /** spec/totem/properties/wire.mu:178 */
 function sentAs(w: Watched, token: Token): boolean {
-  return same(valueAt(w.tokens, token.hop, '178:47').token, token)
+  return same(valueAt(w.tokens, token.hop, '178:52').token, token)
 }
 
 /**
  * These return the originator's previous and next message, if all messages in between were captured.
- * (spec/totem/properties/wire.mu:223)
+ * (spec/totem/properties/wire.mu:224)
  */
 function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq - 1, '224:15')
+  let seq: number = int(of2.seq - 1, '225:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '225:5')
-    seq = int(seq - 1, '225:63')
+    round(turn, 2000, '226:5')
+    seq = int(seq - 1, '226:63')
   }
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:228 */
-function firstBehind(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq + 1, '229:15')
+/** spec/totem/properties/wire.mu:229 */
+function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
+  let seq: number = int(of2.seq + 1, '230:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '230:5')
-    seq = int(seq + 1, '230:63')
+    round(turn, 2000, '231:5')
+    seq = int(seq + 1, '231:63')
   }
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:233 */
+/** spec/totem/properties/wire.mu:234 */
 function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
@@ -627,13 +631,13 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 
 /**
  * Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
- * (spec/totem/properties/wire.mu:241)
+ * (spec/totem/properties/wire.mu:242)
  */
-function goOn(first2: Mcasted | null, second: Mcasted | null): boolean {
+function isContinued(first2: Mcasted | null, second: Mcasted | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/totem/properties/wire.mu:243 */
+/** spec/totem/properties/wire.mu:244 */
 function goesOn(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -644,7 +648,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/totem/properties/wire.mu:250 */
+/** spec/totem/properties/wire.mu:251 */
 function continues(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -662,14 +666,14 @@ const settings: Settings<WireLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 313, column: 8, text: 'get(said, node) ?? -1 < seq' },
-  /* 1 */ { kind: 'assign', file, line: 313, column: 38, text: 'said[node] := seq', field: 'said' },
-  /* 2 */ { kind: 'if', file, line: 318, column: 8, text: 'ring not in rings' },
-  /* 3 */ { kind: 'assign', file, line: 319, column: 7, text: 'met := met + 1', field: 'met' },
-  /* 4 */ { kind: 'if', file, line: 320, column: 10, text: 'size(rings) >= 32' },
-  /* 5 */ { kind: 'assign', file, line: 322, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
-  /* 6 */ { kind: 'assign', file, line: 325, column: 5, text: 'rings[ring] := w', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 330, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
+  /* 0 */ { kind: 'if', file, line: 314, column: 8, text: 'get(highestSent, node) ?? -1 < seq' },
+  /* 1 */ { kind: 'assign', file, line: 314, column: 45, text: 'highestSent[node] := seq', field: 'said' },
+  /* 2 */ { kind: 'if', file, line: 319, column: 8, text: 'ring not in rings' },
+  /* 3 */ { kind: 'assign', file, line: 320, column: 7, text: 'ringsSeen := ringsSeen + 1', field: 'met' },
+  /* 4 */ { kind: 'if', file, line: 321, column: 10, text: 'size(rings) >= 32' },
+  /* 5 */ { kind: 'assign', file, line: 323, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
+  /* 6 */ { kind: 'assign', file, line: 326, column: 5, text: 'rings[ring] := w', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 331, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
   /* 8 */ { kind: 'assert', file, line: 122, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
   /* 9 */ { kind: 'assert', file, line: 124, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
   /* 10 */ { kind: 'assert', file, line: 125, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
@@ -695,27 +699,27 @@ const sites: readonly Site[] = [
   /* 30 */ { kind: 'if', file, line: 199, column: 8, text: 'fresh' },
   /* 31 */ { kind: 'if', file, line: 200, column: 8, text: 'isNew' },
   /* 32 */ { kind: 'if', file, line: 207, column: 10, text: 'isOld(of)' },
-  /* 33 */ { kind: 'assert', file, line: 213, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
-  /* 34 */ { kind: 'assert', file, line: 215, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 35 */ { kind: 'assert', file, line: 216, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
-  /* 36 */ { kind: 'when', file, line: 260, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
-  /* 37 */ { kind: 'assert', file, line: 261, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 38 */ { kind: 'assert', file, line: 268, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
-  /* 39 */ { kind: 'assert', file, line: 269, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
-  /* 40 */ { kind: 'if', file, line: 271, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
-  /* 41 */ { kind: 'assign', file, line: 272, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
-  /* 42 */ { kind: 'assert', file, line: 280, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 43 */ { kind: 'assert', file, line: 281, column: 25, text: 'token.members[0] == token.ring.rep' },
-  /* 44 */ { kind: 'assert', file, line: 283, column: 27, text: 'w.members == [] or w.members == token.members' },
-  /* 45 */ { kind: 'assert', file, line: 285, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
-  /* 46 */ { kind: 'assert', file, line: 286, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
-  /* 47 */ { kind: 'assert', file, line: 287, column: 30, text: 'token.index == min(token.hop, count)' },
-  /* 48 */ { kind: 'assert', file, line: 288, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
-  /* 49 */ { kind: 'assert', file, line: 290, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
-  /* 50 */ { kind: 'assert', file, line: 291, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
-  /* 51 */ { kind: 'assert', file, line: 303, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
-  /* 52 */ { kind: 'assert', file, line: 304, column: 25, text: 'node == ring.rep' },
-  /* 53 */ { kind: 'assert', file, line: 308, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
+  /* 33 */ { kind: 'assert', file, line: 214, column: 9, text: 'isContinued(lastBefore(w.mcasts, of), Some(of)) and isContinued(Some(of), firstAfter(w.mcasts, of))' },
+  /* 34 */ { kind: 'assert', file, line: 216, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 35 */ { kind: 'assert', file, line: 217, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
+  /* 36 */ { kind: 'when', file, line: 261, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 37 */ { kind: 'assert', file, line: 262, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 38 */ { kind: 'assert', file, line: 269, column: 31, text: 'join.ringSeq >= get(highestSent, node) ?? 0' },
+  /* 39 */ { kind: 'assert', file, line: 270, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
+  /* 40 */ { kind: 'if', file, line: 272, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
+  /* 41 */ { kind: 'assign', file, line: 273, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
+  /* 42 */ { kind: 'assert', file, line: 281, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 43 */ { kind: 'assert', file, line: 282, column: 25, text: 'token.members[0] == token.ring.rep' },
+  /* 44 */ { kind: 'assert', file, line: 284, column: 27, text: 'w.members == [] or w.members == token.members' },
+  /* 45 */ { kind: 'assert', file, line: 286, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
+  /* 46 */ { kind: 'assert', file, line: 287, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
+  /* 47 */ { kind: 'assert', file, line: 288, column: 30, text: 'token.index == min(token.hop, count)' },
+  /* 48 */ { kind: 'assert', file, line: 289, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
+  /* 49 */ { kind: 'assert', file, line: 291, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
+  /* 50 */ { kind: 'assert', file, line: 292, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
+  /* 51 */ { kind: 'assert', file, line: 304, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
+  /* 52 */ { kind: 'assert', file, line: 305, column: 25, text: 'node == ring.rep' },
+  /* 53 */ { kind: 'assert', file, line: 309, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
 ]
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {
@@ -735,7 +739,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'totem/properties/wire',
-  hash: '2b3cd048f823978a98d4b2eef63b1ddfbaedefe308083426bdd1e4344a63dc2d',
+  hash: '5f0522fa8b7b4b3f40d842c69fe6efa86181e882efbe125051a61d59b7c8fb3f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -101,7 +101,7 @@ export const Uncounted: Machine<UncountedConfig, UncountedState, { hears: Regula
   kind: 'machine',
   name: 'Uncounted',
   module: 'votequorum/models/conf-uncounted',
-  hash: '099b86a1664455e5f4be73baead2263a05747ef7e20964540e5d96a2593749df',
+  hash: 'eb082bc2bc9ef80bd1069787bc90b184d6b0a5bdd3cf45f94e5fada1ca4c350f',
   config: settings.fields,
   phases: [],
   state: rules.state,

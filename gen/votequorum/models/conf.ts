@@ -130,7 +130,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'votequorum/models/conf',
-  hash: '4fc76c882518a9054d362a5f58f53ce7db5ed461078c1dc193b5f70c4c7b2673',
+  hash: 'd4749c03030902d28dabd96fae9e1c4f30812a9bf59f8cd5787c5255de2f0320',
   config: settings.fields,
   phases: [],
   state: rules.state,

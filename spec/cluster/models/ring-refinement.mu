@@ -97,7 +97,7 @@ model TotemOfTwo {
     timers early <= 0
   }
   begins formed: forall n in members: whole(n)
-  within rings: forall n in members: n.heardSeq <= 17
+  within rings: forall n in members: n.highestRingSeq <= 17
   within hops: forall n in members: n.myHop <= 24
   refines room: RoomOfTwo {
     1.synced as 1.synced,
@@ -180,7 +180,7 @@ model TotemRepeats of TotemCrashes {
 model TotemBoots of TotemOfTwo {
   nodes members { Evs { seqnoUnchanged: 0 } }
   begins formed: true
-  within rings: forall n in members: n.heardSeq <= 5
+  within rings: forall n in members: n.highestRingSeq <= 5
   within hops: forall n in members: n.myHop <= 10
   refines room: RoomBoots { 1.synced as 1.synced, 2.synced as 2.synced }
   expect violated room in 41 steps

@@ -16,7 +16,7 @@ model Three of RingRules {
   }
   /// The last three monitors check a group with views. Recorded runs may have one, but these models do not.
   monitors QuorumOfItsRing, RingIds, Synchrony, StampOrder, SameVerdict
-  within rings: forall n in nodes: n.heardSeq <= 5
+  within rings: forall n in nodes: n.highestRingSeq <= 5
   within hops: forall n in nodes: n.myHop <= 20
   /// Applies to installed views whose members have exchanged nodeinfo: before that a node may still have the quorum state of its
   /// previous view, and a starting node may have enough votes before it has any view.
@@ -47,7 +47,7 @@ model Two of Three {
     crashes <= 0
     restarts <= 0
   }
-  within rings: forall n in nodes: n.heardSeq <= 9
+  within rings: forall n in nodes: n.highestRingSeq <= 9
   within hops: forall n in nodes: n.myHop <= 14
   /// Members of one installed ring that have exchanged nodeinfo agree on quorum.
   always agreed:

@@ -22,22 +22,22 @@ mutant NothingUrgent of Totempg on ClustersTalk {
 
 /// Fragments from before a synchronisation share a reassembly buffer with those sent during it.
 mutant OneBuffer of Totempg on ClustersTalk {
-  change `get(if synchronising then openThen else open, peer)` to `get(open, peer)`
-  change `if synchronising { openThen[peer] := after } else { open[peer] := after }` to `open[peer] := after`
+  change `get(if synchronising then openDuringSync else open, peer)` to `get(open, peer)`
+  change `if synchronising { openDuringSync[peer] := after } else { open[peer] := after }` to `open[peer] := after`
   caught by unbroken
 }
 
 /// Buffers change with the ring and not with the end of its synchronisation (M18, e7a82370).
 mutant SwitchesEarly of Totempg on ClustersTalk {
   change `open := open & members
-    openThen := {}` to `open := {}
-    openThen := {}`
+    openDuringSync := {}` to `open := {}
+    openDuringSync := {}`
   caught by unbroken
 }
 
 /// When one message cannot be reassembled, the buffers of all senders are discarded (M29, 74f6309d).
 mutant ThrowsAllAway of Totempg on ClustersTalk {
-  change `after := begun(0, goesOn != 0)` to `after := begun(0, goesOn != 0)
+  change `after := emptyAssembly(0, goesOn != 0)` to `after := emptyAssembly(0, goesOn != 0)
       open := {}`
   caught by unbroken
 }
@@ -45,7 +45,7 @@ mutant ThrowsAllAway of Totempg on ClustersTalk {
 /// A service's barrier is sent before its synchronisation messages.
 mutant BarrierFirst of Sync on ClustersComing {
   change `emit Turn(service: turns[0])
-      emit Said` to `emit Said
+      emit TurnQueued` to `emit TurnQueued
       emit Turn(service: turns[0])`
   caught by groupsSettle
 }

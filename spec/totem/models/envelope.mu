@@ -1,8 +1,8 @@
 /// Models of `Sessions` on a network that an adversary controls. It records every datagram and can deliver it to any node, in any
 /// order, any number of times or never, even after the receiver has restarted. It can forge datagrams, but no authentication tags.
 
-use totem/envelope: Sessions, Nonce, Sealed, Content, Outgoing, Arrived, Rekey, Draw, Drawn, Greet, Seal, Admitted,
-  Dropped, Acquainted
+use totem/envelope: Sessions, Nonce, Sealed, Content, Outgoing, Arrived, Rekey, Draw, Drawn, SendHello, Seal, Admitted,
+  Dropped, SessionProved
 
 message Datagram(sender: Node, key: int, content: Content)
 
@@ -14,7 +14,7 @@ machine Wiretap {
   config {
     others: set<Node>
   }
-  on Greet(key, receiver, session, challenge, answer) {
+  on SendHello(key, receiver, session, challenge, answer) {
     let hello = Hello(receiver, session, challenge, answer)
     send Datagram(sender: self, key, content: hello) to config.others + { receiver }
   }
@@ -74,7 +74,7 @@ monitor Promises {
   }
   on crash at node { known := { s: n for s, n in known where s.at != node } }
 
-  on Acquainted(peer, session) at node {
+  on SessionProved(peer, session) at node {
     let all = get(lives, peer) ?? []
     let side = Side(at: node, peer: peer)
     assert itsOwn: session in all
@@ -116,7 +116,7 @@ monitor Promises {
     arrived := arrived - { node }
   }
 
-  on Greet(receiver) at node { assert toOthers: receiver != node }
+  on SendHello(receiver) at node { assert toOthers: receiver != node }
 }
 
 /// While no timer fires, each incarnation sends at most one unsolicited `Hello` to each peer.
@@ -124,7 +124,7 @@ monitor Patience {
   state {
     greeted: set<Side> = {}
   }
-  on Greet(receiver, answer) at node {
+  on SendHello(receiver, answer) at node {
     if answer is None {
       assert patient: Side(at: node, peer: receiver) not in greeted
       greeted := greeted + { Side(at: node, peer: receiver) }
@@ -220,7 +220,7 @@ machine Insistent {
   on Drawn(purpose, value) {
     if purpose is Session { own := value }
   }
-  on Acquainted(peer, session: theirs) { known[peer] := theirs }
+  on SessionProved(peer, session: theirs) { known[peer] := theirs }
 }
 
 stack Insisting = Sessions, Wiretap, Chance, Insistent

@@ -17,7 +17,7 @@ model Formed of RingRules {
   monitors RingIds, ExtendedSynchrony
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 3
   /// The formed ring has sequence number 13, and the next ring has 17.
-  within rings: forall n in nodes: n.heardSeq <= 17
+  within rings: forall n in nodes: n.highestRingSeq <= 17
   within hops: forall n in nodes: n.myHop <= 24
   sometimes heard: forall n in nodes: n.Evs.delivered >= 1
 }
@@ -130,7 +130,7 @@ model Formed3Late of FormedIdle {
     links stream
     timers early <= 1
   }
-  within rings: forall n in nodes: n.heardSeq <= 13
+  within rings: forall n in nodes: n.highestRingSeq <= 13
   within hops: forall n in nodes: n.myHop <= 12
   expect holds, distinct 865_316
 }
@@ -141,7 +141,7 @@ model Formed3Split of FormedIdle {
     partitions <= 1
     operator Say at any node <= 0
   }
-  within rings: forall n in nodes: n.heardSeq <= 13
+  within rings: forall n in nodes: n.highestRingSeq <= 13
   within hops: forall n in nodes: n.myHop <= 12
   sometimes heard: exists n in nodes: n.phase == Gather and size(n.failed) >= 1
   expect holds, distinct 163_005

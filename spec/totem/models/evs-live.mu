@@ -54,7 +54,7 @@ model Live3Crash of RingRules {
   }
   monitors RingIds
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 3
-  within rings: forall n in nodes: n.heardSeq <= 17
+  within rings: forall n in nodes: n.highestRingSeq <= 17
   within hops: forall n in nodes: n.myHop <= 14
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver

@@ -1,8 +1,9 @@
 /// Models of ordering and recovery: members multicast while rings form, break and merge. A monitor checks each node's deliveries
 /// against the properties of extended virtual synchrony (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual Synchrony", 1994).
 
-use totem/types: Ring, Mcasted, Send, Delivered, Moved, Installed, SyncDone
-use totem/evs: Evs, Sequenced
+use totem/types: Ring, SequencedMessage, Send, Delivered, TransitionalInstalled, Installed, SyncDone
+use totem/evs: Evs
+use totem/evs/messages: Sequenced
 use totem/models/ring-rules: RingRules
 use totem/models/evs: RingIds
 
@@ -30,66 +31,66 @@ machine Talker {
 }
 
 /// Identifies a message by its ring and sequence number.
-type Place = { ring: Ring, seq: int }
+type MessageId as "Place" = { ring: Ring, seq: int }
 /// Two regular configurations with a transitional one between them.
-type Passage = { old: Ring, came: set<Node>, new: Ring }
+type ConfigurationChange as "Passage" = { old: Ring, came: set<Node>, new: Ring }
 /// The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
-type Heard = { all: list<Place>, regular: int }
+type DeliveredMessages as "Heard" = { all: list<MessageId>, regular: int }
 
 monitor ExtendedSynchrony {
   state {
     /// Every message that has received a sequence number.
-    placed: map<Place, Mcasted> = {}
+    sequenced as "placed": map<MessageId, SequencedMessage> = {}
     /// By node: its last regular configuration, the transitional one after it, and the messages delivered in both.
     regular: map<Node, Ring> = {}
-    came: map<Node, set<Node>> = {}
-    told: map<Node, list<Place>> = {}
+    transitionalAt as "came": map<Node, set<Node>> = {}
+    deliveredAt as "told": map<Node, list<MessageId>> = {}
     /// By node: how many of those messages were delivered in the regular configuration, once that has ended.
     regularly: map<Node, int> = {}
     /// The messages delivered in each configuration change, by the first node that completed it.
-    passages: map<Passage, Heard> = {}
+    passages: map<ConfigurationChange, DeliveredMessages> = {}
     /// The messages that some node has delivered as safe in a regular configuration.
-    safely: set<Place> = {}
+    safely: set<MessageId> = {}
   }
 
   on Sequenced(of) at node {
-    let place = Place(ring: of.ring, seq: of.seq)
-    assert onePlace: get(placed, place) ?? of == of
-    placed[place] := of
+    let place = MessageId(ring: of.ring, seq: of.seq)
+    assert onePlace: get(sequenced, place) ?? of == of
+    sequenced[place] := of
   }
 
   on Delivered(of) at node {
-    let place = Place(ring: of.ring, seq: of.seq)
-    let before = get(told, node) ?? []
-    assert wasSent: get(placed, place) == Some(of)
+    let place = MessageId(ring: of.ring, seq: of.seq)
+    let before = get(deliveredAt, node) ?? []
+    assert wasSent: get(sequenced, place) == Some(of)
     assert inConfiguration: get(regular, node) == Some(of.ring)
     assert once: place not in before
     assert ordered: no p in toSet(before): p.seq > place.seq
     // Delivery in a regular configuration has no gaps.
     assert complete:
-      node in came
-        or forall p, m in placed: p.ring == of.ring and p.seq < of.seq implies m.body is Old(_) or p in before
-    told[node] := append(before, place)
-    if of.safe and node not in came { safely := safely + { place } }
+      node in transitionalAt
+        or forall p, m in sequenced: p.ring == of.ring and p.seq < of.seq implies m.body is Old(_) or p in before
+    deliveredAt[node] := append(before, place)
+    if of.safe and node not in transitionalAt { safely := safely + { place } }
   }
 
-  on Moved(members) at node {
-    came[node] := members
-    regularly[node] := size(get(told, node) ?? [])
+  on TransitionalInstalled(members) at node {
+    transitionalAt[node] := members
+    regularly[node] := size(get(deliveredAt, node) ?? [])
   }
 
   on Installed(ring, members) at node {
-    let before = get(told, node) ?? []
+    let before = get(deliveredAt, node) ?? []
     if get(regular, node) is Some(old) {
-      let along = get(came, node) ?? {}
+      let along = get(transitionalAt, node) ?? {}
       // A node delivers its own messages, unless it crashes.
       assert selfDelivered:
-        forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before
+        forall p, m in sequenced: p.ring == old and m.from == node implies m.body is Old(_) or p in before
       // If one member delivers a message as safe, every member that does not crash delivers it in that regular configuration or in the
       // following transitional one.
       assert safeForAll: forall p in safely: p.ring == old implies p in before
-      let passage = Passage(old: old, came: along, new: ring)
-      let heard = Heard(all: before, regular: get(regularly, node) ?? 0)
+      let passage = ConfigurationChange(old: old, came: along, new: ring)
+      let heard = DeliveredMessages(all: before, regular: get(regularly, node) ?? 0)
       assert atomic: get(passages, passage) ?? heard == heard
       passages[passage] := heard
       assert cameItself: node in along
@@ -97,21 +98,21 @@ monitor ExtendedSynchrony {
         no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along
     }
     regular[node] := ring
-    came := came - { node }
+    transitionalAt := transitionalAt - { node }
     regularly := regularly - { node }
-    told[node] := []
+    deliveredAt[node] := []
     // The history of rings that have no member left is dropped.
     let rings = { r for n, r in regular }
-    placed := { p: m for p, m in placed where p.ring in rings }
+    sequenced := { p: m for p, m in sequenced where p.ring in rings }
     passages := { p: b for p, b in passages where p.new in rings or p.old in rings }
     safely := { p for p in safely where p.ring in rings }
   }
 
   on crash at node {
     regular := regular - { node }
-    came := came - { node }
+    transitionalAt := transitionalAt - { node }
     regularly := regularly - { node }
-    told := told - { node }
+    deliveredAt := deliveredAt - { node }
   }
 }
 
@@ -126,7 +127,7 @@ model Order2 of RingRules {
     operator Say at any node <= 2
   }
   monitors RingIds, ExtendedSynchrony
-  within rings: forall n in nodes: n.heardSeq <= 9
+  within rings: forall n in nodes: n.highestRingSeq <= 9
   within hops: forall n in nodes: n.myHop <= 12
   sometimes said: exists n in nodes: n.Evs.delivered >= 1
   expect holds, distinct 689_733

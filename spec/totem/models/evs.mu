@@ -1,7 +1,7 @@
 /// The membership protocol over a network that loses, delays and cuts.
 
 use totem/types: Ring, Installed
-use totem/evs: GatherEntered
+use totem/evs/messages: GatherEntered
 use totem/models/ring-rules: RingRules
 
 /// From `muster conform`: the node starts without its persistent state, or with an older copy of it.
@@ -33,7 +33,7 @@ model Evs2 of RingRules {
     timers early <= 0
   }
   monitors RingIds
-  within rings: forall n in nodes: n.heardSeq <= 9
+  within rings: forall n in nodes: n.highestRingSeq <= 9
   within hops: forall n in nodes: n.myHop <= 6
   /// Two installed rings with one id have one membership, at every instant.
   always oneRing:

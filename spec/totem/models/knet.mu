@@ -168,7 +168,7 @@ model KnetRestart of KnetLossy {
     reboots <= 1
   }
   within pings: 1.clock <= 3 and 2.clock <= 2
-  sometimes anew: 1.born > 0 and 1.seq == 1 and size(Deliveries.delivered) == 3
+  sometimes anew: 1.startStamp > 0 and 1.seq == 1 and size(Deliveries.delivered) == 3
   expect holds, distinct 18_829
 }
 
@@ -252,7 +252,7 @@ model KnetComesUp {
   monitors Rises
   within pings: 1.clock <= 7 and 2.clock <= 1
   always comesUp: get(1.pings, 0) ?? 0 >= 5 implies Rises.wasUp
-  always notAtOnce: get(1.usable, 2) == Some([0]) implies 1.clock >= 1.born + 2
+  always notAtOnce: get(1.usable, 2) == Some([0]) implies 1.clock >= 1.startStamp + 2
   expect holds, distinct 67_972
 }
 

@@ -6,15 +6,16 @@
 /// an interrupted membership change it has the new ring's id and the old ring's messages. Sequence numbers are therefore compared
 /// between nodes with the same last installed ring, whatever their phases.
 
-use totem/types: Ring, Mcasted
-use totem/evs: Evs, Token
+use totem/types: Ring, SequencedMessage
+use totem/evs: Evs
+use totem/evs/messages: Token
 
 /// Returns the node's last installed ring, or its initial ring after a start.
 fn installed(n: Evs): Ring = if n.oldSaved then n.oldRing else n.ring
 /// Returns the node's aru on that ring. In Recovery, `aru` already refers to the next ring.
-fn has(n: Evs): int = if n.phase == Recovery then n.oldAru else n.aru
+fn installedAru(n: Evs): int = if n.phase == Recovery then n.oldAru else n.aru
 
-fn isPlain(m: Mcasted): bool = not m.body is Old(_)
+fn isPlain(m: SequencedMessage): bool = not m.body is Old(_)
 
 /// Returns the regular token that the node last forwarded on its current ring.
 fn ringToken(n: Evs): Token? = match n.saved {
@@ -47,12 +48,13 @@ fn inLine(a: Evs, b: Evs): bool = match ringToken(a) {
 }
 
 /// Every member has received each message that some member has released or considers safe.
-fn releasedByAll(a: Evs, b: Evs): bool = installed(a) == installed(b) implies a.released <= has(b)
-fn safeAtAll(a: Evs, b: Evs): bool = installed(a) == installed(b) implies a.safeUpTo <= has(b)
+fn releasedByAll(a: Evs, b: Evs): bool = installed(a) == installed(b) implies a.released <= installedAru(b)
+fn safeAtAll(a: Evs, b: Evs): bool = installed(a) == installed(b) implies a.safeUpTo <= installedAru(b)
 
 /// A node never returns to an earlier ring sequence number, even after an interrupted membership change. Otherwise it could accept one
 /// commit token twice.
-fn neverGoesBack(n: Evs): bool = n.stored <= n.ring.seq and n.ring.seq <= n.heardSeq and installed(n).seq <= n.ring.seq
+fn neverGoesBack(n: Evs): bool =
+  n.stored <= n.ring.seq and n.ring.seq <= n.highestRingSeq and installed(n).seq <= n.ring.seq
 
 /// A visit sends at most `maxMessages` messages, and a rotation at most `window`. Retransmissions count too.
 fn withinVisit(n: Evs): bool = n.sentLast <= n.config.maxMessages

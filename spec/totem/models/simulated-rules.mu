@@ -2,7 +2,7 @@
 /// services' messages on each new ring, merge detection, and other nodes' timeouts.
 
 use totem/types: Ring, Installed, Delivered
-use totem/evs: GatherEntered, Sequenced
+use totem/evs/messages: GatherEntered, Sequenced
 use totem/models/ring-rules: Membership, FlowRules
 use totem/models/evs: RingIds
 use totem/models/simulated: Tick, Say, Timely, Calm, Chatting, Drizzle

@@ -1,8 +1,9 @@
 /// Timed simulations of whole clusters through minutes of faults. They are not exhaustive, but they check timing properties that an
 /// untimed search cannot: a ring forms again soon, and it stays up while no fault occurs.
 
-use totem/types: Ring, Leave, Send, Delivered, Moved, Installed, SyncDone
-use totem/evs: Evs, GatherEntered
+use totem/types: Ring, Leave, Send, Delivered, TransitionalInstalled, Installed, SyncDone
+use totem/evs: Evs
+use totem/evs/messages: GatherEntered
 use totem/models/ring-rules: FlowRules
 use totem/models/evs: RingIds
 use totem/models/evs-order: ExtendedSynchrony
@@ -58,7 +59,7 @@ monitor ServicesFirst {
     greeted[node] := {}
   }
   /// Deliveries in the transitional configuration still belong to the old ring.
-  on Moved at node { members := members - { node } }
+  on TransitionalInstalled at node { members := members - { node } }
   on Delivered(of) at node {
     match of.body {
       Plain(Note(id)) where id == 0 => { greeted[node] := (get(greeted, node) ?? {}) + { of.from } }
@@ -150,7 +151,7 @@ monitor Companions {
     /// By new ring: the previous ring of each member that has installed it.
     origins: map<Ring, map<Node, Ring>> = {}
   }
-  on Moved(members) at node { came[node] := members }
+  on TransitionalInstalled(members) at node { came[node] := members }
   on Installed(ring, members) at node {
     if get(last, node) is Some(old) {
       let others = get(origins, ring) ?? {}

@@ -51,7 +51,7 @@ mutant KeepsWindow of Sessions on Envelope2Reboot {
 
 /// An admitted datagram does not advance the window.
 mutant WindowStays of Sessions on Envelope2 {
-  change `windows[of.sender] := after(window, config.width, of.counter)` to ``
+  change `windows[of.sender] := withCounter(window, config.width, of.counter)` to ``
   caught by once
 }
 
@@ -77,7 +77,7 @@ mutant TakesOldSealings of Sessions on Envelope2Reboot {
 
 /// The sender of an undecryptable datagram is not challenged, so it keeps using an obsolete session for ever.
 mutant AsksNobody of Sessions on EnvelopeHeals {
-  change `knock(peer)
+  change `sendChallenge(peer)
             emit Dropped(reason: NotAuthentic)` to `emit Dropped(reason: NotAuthentic)`
   caught by acquainted
 }

@@ -8,7 +8,7 @@ use totem/models/evs-formed: Safe3Split
 /// has continued without it.
 mutant RingSeqNoBump of Evs on OrderCrash {
   change `ring := Ring(rep: self, seq: stored + 1)` to `ring := Ring(rep: self, seq: stored)`
-  change `heardSeq := stored + 1` to `heardSeq := stored`
+  change `highestRingSeq := stored + 1` to `highestRingSeq := stored`
   caught by inConfiguration
 }
 
@@ -33,7 +33,7 @@ mutant ForgetsWhatCompanionsKnow of Evs on Safe3Split {
 
 /// Messages from nodes in another partition are dropped, although those nodes may have delivered them as safe.
 mutant DropsWhatOthersKnow of Evs on Safe3Split {
-  change `if m.from in transitional or not gap { handUp(m) }` to `if m.from in transitional { handUp(m) }`
+  change `if m.from in transitional or not gap { deliverMessage(m) }` to `if m.from in transitional { deliverMessage(m) }`
   caught by safeForAll
 }
 

@@ -6,7 +6,7 @@ use totem/models/knet: KnetLossy, KnetLate, KnetWraps, KnetRestart, KnetActive, 
 
 /// The copy from the second link is delivered too.
 mutant MarksNothing of Links on KnetActive {
-  change `windows[peer] := marked(windows[peer], n)` to ``
+  change `windows[peer] := withReceived(windows[peer], n)` to ``
   caught by neverTwice
 }
 
@@ -18,13 +18,13 @@ mutant KnowsNoGaps of Links on KnetLossy {
 
 /// A late ping from before the first message looks like a restart, and clears the window.
 mutant BelievesOldPings of Links on KnetLate {
-  change `stamp > heard[peer].stamp` to `true`
+  change `stamp > lastPing[peer].stamp` to `true`
   caught by neverTwice
 }
 
 /// The messages of a restarted peer are mistaken for those of its previous incarnation.
 mutant MissesRestarts of Links on KnetRestart {
-  change `if countsAnew(peer, theirs)` to `if peer not in heard`
+  change `if hasRestarted(peer, theirs)` to `if peer not in lastPing`
   caught by noneLost
 }
 

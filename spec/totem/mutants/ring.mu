@@ -7,8 +7,8 @@ use totem/models/simulated: Storm, Squall, Deaf
 
 /// An interrupted recovery also restores the old ring id (6aa47fde), so the node can accept the same commit token twice.
 mutant RingIdRestored of Evs on Evs2Lossy {
-  change `routine restoreOld() {
-    aru := oldAru` to `routine restoreOld() {
+  change `routine restoreOldRing() {
+    aru := oldAru` to `routine restoreOldRing() {
     ring := oldRing
     aru := oldAru`
   caught by neverGoesBack
@@ -33,8 +33,8 @@ mutant StartsTwice of Evs on Evs2Duplicating {
 
 /// The token's aru is used before the token is checked (79c60fd0), so a duplicate counts as a second rotation.
 mutant NotesBeforeItLooks of Evs on Storm {
-  change `noteIdle(token.seq)
-    when` to `noteIdle(token.seq)
+  change `detectIdle(token.seq)
+    when` to `detectIdle(token.seq)
     let before = lastAru
     lastAru := token.aru
     if phase == Operational { release(min(token.aru, before)) }
@@ -47,9 +47,9 @@ mutant NotesBeforeItLooks of Evs on Storm {
 
 /// A node that fails to receive marks another node as failed instead of itself (22471e11, d4db2ea5), and excludes it.
 mutant AccusesAnother of Evs on Deaf {
-  change `gaveUp := true
-      failed := failed + { self }` to `gaveUp := true
-      failed := failed + { after(joining, self) }`
+  change `failedToReceive := true
+      failed := failed + { self }` to `failedToReceive := true
+      failed := failed + { ringSuccessor(joining, self) }`
   caught by backSoon
 }
 

@@ -36,7 +36,7 @@ mutant BelievesStrangers of Evs on OneCut {
 
 /// A node that fails to receive does not mark itself as failed, and rejoins the same members at once (M14, 22471e11).
 mutant AccusesNobody of Evs on Deaf {
-  change `gaveUp := true
+  change `failedToReceive := true
       failed := failed + { self }` to ``
   caught by aloneFirst
 }
@@ -49,8 +49,8 @@ mutant HoldsRequests of Evs on Asks {
 
 /// Queued messages are sent on a duplicate or foreign token (M27, 40d636e9). In corosync the fault concerned token callbacks.
 mutant ActsOnOldTokens of Evs on Drizzle {
-  change `noteIdle(token.seq)
-    when` to `noteIdle(token.seq)
+  change `detectIdle(token.seq)
+    when` to `detectIdle(token.seq)
     if phase == Operational and (token.ring != ring or token.hop <= myHop) {
       let count = sendNew(token.seq, config.maxMessages)
       lastSeq := token.seq + count

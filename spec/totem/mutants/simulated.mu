@@ -18,17 +18,17 @@ mutant CompanionsByName of Evs on Storm {
 
 /// Only messages below the highest received one are requested (084d19cd), so the loss of the last message stalls the ring.
 mutant ForgetsTheTail of Evs on Drizzle {
-  change `askFor(others, t.seq)` to `askFor(others, high)`
+  change `requestMissing(others, t.seq)` to `requestMissing(others, high)`
   caught by stays
 }
 
 /// A message stops the token's retransmission (fef25997), also one that was sent before the token.
 mutant MessageStopsResend of Evs on Drizzle {
   change `} else {
-      keep(of)
+      storeMessage(of)
       deliver()
     }` to `} else {
-      keep(of)
+      storeMessage(of)
       cancel resend
       deliver()
     }`
@@ -50,7 +50,7 @@ mutant BeginsWithHoles of Evs on Steps {
 /// There is only one queue (40263892), so an application's messages from before a membership change overtake service synchronisation.
 mutant OneQueue of Evs on Storm {
   change `if first { urgent := append(urgent, body) } else {` to `if false {} else {`
-  change `else if waiting then urgent else queue, allowed)` to `else queue, allowed)`
+  change `else if awaitingSync then urgent else queue, allowed)` to `else queue, allowed)`
   caught by servicesFirst
 }
 
@@ -68,6 +68,6 @@ mutant UnsortedCommit of Evs on Steps {
 
 /// The aru does not advance over a long run of received messages (e48ddf99).
 mutant ShortStride of Evs on Drizzle {
-  change `while at < high and here(at + 1)` to `while at < high and high - at < 2 and here(at + 1)`
+  change `while at < high and hasMessage(at + 1)` to `while at < high and high - at < 2 and hasMessage(at + 1)`
   caught by stays
 }

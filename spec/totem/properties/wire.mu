@@ -7,39 +7,39 @@
 /// The monitor does not check that a node's `ordinal` rises with the sequence numbers, although it does in all our captures. A message
 /// that was queued during a membership change is sent after the later messages of service synchronisation.
 
-use totem/types: Ring, Mcasted
-use totem/evs: Token, Join, CommitToken, Entry
+use totem/types: Ring, SequencedMessage
+use totem/evs/messages: Token, Join, CommitToken, Entry
 
 /// A datagram was sent by the node that the signal is `at`. `dest` is None until the receiver has sent a datagram itself. Each
 /// retransmission is a signal too.
 signal TokenSent(token: Token, dest: Node?)
 /// `at` is the node that sent this copy, which need not be the originator. `path` identifies the destination address.
-signal McastSent(of: Mcasted, path: int)
+signal McastSent(of: SequencedMessage, path: int)
 signal JoinSent(join: Join)
 signal CommitTokenSent(token: CommitToken, dest: Node?)
 signal MergeDetectSent(ring: Ring)
 signal HoldCancelSent(ring: Ring)
 /// A datagram arrived at a node. These signals occur only if the capture shows both ends of the path.
 signal TokenArrived(token: Token)
-signal McastArrived(of: Mcasted)
+signal McastArrived(of: SequencedMessage)
 
-type Passed = { token: Token, sender: Node, dest: Node? }
+type SentToken as "Passed" = { token: Token, sender: Node, dest: Node? }
 
 /// The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet.
-type Watched = {
+type ObservedRing as "Watched" = {
   // Numbers the rings in order of first appearance.
   born: int,
   // The members and entries of the ring's commit token. They are empty if none was seen.
   members: list<Node>,
   entries: list<Entry>,
   // The last tokens, by hop, and the highest hop.
-  tokens: map<int, Passed>,
+  tokens: map<int, SentToken>,
   top: int,
   // The highest hop that each node sent, and the highest number that it gave to a message.
   hops: map<Node, int>,
   own: map<Node, int>,
   // The last messages by number.
-  mcasts: map<int, Mcasted>,
+  mcasts: map<int, SequencedMessage>,
   // The last sequence number that the holder of the highest token assigned, for each path.
   visit: map<int, int>,
   // The last hop whose token had `moreOld` set.
@@ -51,7 +51,7 @@ type Watched = {
   firstPlain: int?
 }
 
-fn isOld(m: Mcasted): bool = m.body is Old(_)
+fn isOld(m: SequencedMessage): bool = m.body is Old(_)
 
 /// Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order.
 fn turnOf(members: list<Node>, hop: int): Node = members[hop mod size(members)]
@@ -60,18 +60,18 @@ fn sameEntry(a: Entry, b: Entry): bool = a.oldRing == b.oldRing and a.aru == b.a
 
 monitor WireLaws {
   state {
-    rings: map<Ring, Watched> = {}
-    met: int = 0
+    rings: map<Ring, ObservedRing> = {}
+    ringsSeen as "met": int = 0
     /// The highest ring sequence number in each node's joins. The node has left that ring and all earlier ones permanently.
     leftAt: map<Node, int> = {}
     /// The highest ring sequence number that each node has sent.
-    said: map<Node, int> = {}
+    highestSent as "said": map<Node, int> = {}
   }
 
-  fn watched(ring: Ring): Watched =
+  fn watched(ring: Ring): ObservedRing =
     get(rings, ring)
-      ?? Watched(
-        born: met,
+      ?? ObservedRing(
+        born: ringsSeen,
         members: [],
         entries: [],
         tokens: {},
@@ -88,7 +88,7 @@ monitor WireLaws {
 
   fn mayBeOf(node: Node, members: list<Node>): bool = members == [] or node in members
   /// Whether `node` may have been sent the token of this hop.
-  fn mayHold(w: Watched, hop: int, node: Node): bool {
+  fn mayHold(w: ObservedRing, hop: int, node: Node): bool {
     let given = get(w.tokens, hop)
     return match given {
       None => true
@@ -96,14 +96,14 @@ monitor WireLaws {
     }
   }
   /// Returns the receiver of the highest token seen.
-  fn holder(w: Watched): Node? {
+  fn holder(w: ObservedRing): Node? {
     let given = get(w.tokens, w.top)
     return match given {
       None => None
       Some(p) => if w.members != [] then Some(turnOf(w.members, w.top + 1)) else p.dest
     }
   }
-  fn countOf(w: Watched, hop: int): int {
+  fn countOf(w: ObservedRing, hop: int): int {
     let given = get(w.tokens, hop)
     return match given {
       None => -1
@@ -112,7 +112,7 @@ monitor WireLaws {
   }
   /// Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
   /// four visits, and for four more after a token with `moreOld`.
-  fn recoveryUntil(w: Watched): int = if w.members == [] then -1 else w.moreOldAt + 4 * size(w.members)
+  fn recoveryUntil(w: ObservedRing): int = if w.members == [] then -1 else w.moreOldAt + 4 * size(w.members)
 
   // ---------------------------------------------------------------- the token
 
@@ -138,7 +138,7 @@ monitor WireLaws {
     var next = w with { hops: w.hops + { node: token.hop } }
     if token.hop not in w.tokens {
       let all = if size(w.tokens) < 128 then w.tokens else { h: p for h, p in w.tokens where h > w.top - 64 }
-      next := next with { tokens: all + { token.hop: Passed(token, sender: node, dest) } }
+      next := next with { tokens: all + { token.hop: SentToken(token, sender: node, dest) } }
     }
     if token.moreOld { next := next with { moreOldAt: max(w.moreOldAt, token.hop) } }
     if token.hop <= recoveryUntil(next) {
@@ -147,22 +147,22 @@ monitor WireLaws {
     if token.hop > w.top { next := next with { top: token.hop, visit: {} } }
     // No new message has a sequence number that was assigned during recovery.
     assert recoveredFirst: next.firstPlain ?? next.recovered + 1 > next.recovered
-    know(token.ring, next)
-    heard(node, token.ring.seq)
+    storeRing(token.ring, next)
+    noteRingSeq(node, token.ring.seq)
   }
 
-  fn isSame(w: Watched, token: Token, node: Node): bool {
+  fn isSame(w: ObservedRing, token: Token, node: Node): bool {
     let given = get(w.tokens, token.hop)
     return match given {
       None => true
       Some(p) => p.token == token and p.sender == node
     }
   }
-  fn inLine(w: Watched, token: Token): bool {
+  fn inLine(w: ObservedRing, token: Token): bool {
     if token.hop > w.top { return countOf(w, w.top) <= token.seq }
     return forall h, p in w.tokens: if h < token.hop then p.token.seq <= token.seq else p.token.seq >= token.seq
   }
-  fn madeBy(w: Watched, seq: int, node: Node): bool {
+  fn madeBy(w: ObservedRing, seq: int, node: Node): bool {
     let m = get(w.mcasts, seq)
     return match m {
       None => true
@@ -175,7 +175,7 @@ monitor WireLaws {
     when known is Some(w) else "a ring that is over, or was never seen"
     assert arrivesAsSent: token.hop not in w.tokens or sentAs(w, token)
   }
-  fn sentAs(w: Watched, token: Token): bool = w.tokens[token.hop].token == token
+  fn sentAs(w: ObservedRing, token: Token): bool = w.tokens[token.hop].token == token
 
   // ---------------------------------------------------------------- messages
 
@@ -210,27 +210,28 @@ monitor WireLaws {
         next := next with { firstPlain: Some(min(w.firstPlain ?? of.seq, of.seq)) }
       }
       // A fragmented message continues in its originator's next packet. This is checked where all messages in between were captured.
-      assert piecesGoOn: goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))
+      assert piecesGoOn:
+        isContinued(lastBefore(w.mcasts, of), Some(of)) and isContinued(Some(of), firstAfter(w.mcasts, of))
       // No new message has a number that recovery assigned, and no encapsulated old message follows a new one.
       assert recoveredFirst: next.firstPlain ?? next.recovered + 1 > next.recovered
       assert oldComesFirst: next.firstPlain ?? next.lastOld + 1 > next.lastOld
     }
-    know(of.ring, next)
-    heard(node, of.ring.seq)
+    storeRing(of.ring, next)
+    noteRingSeq(node, of.ring.seq)
   }
 
   /// These return the originator's previous and next message, if all messages in between were captured.
-  fn lastBefore(all: map<int, Mcasted>, of: Mcasted): Mcasted? {
+  fn lastBefore(all: map<int, SequencedMessage>, of: SequencedMessage): SequencedMessage? {
     var seq = of.seq - 1
     while isOfAnother(all, seq, of.from) limit 2_000 { seq := seq - 1 }
     return get(all, seq)
   }
-  fn firstBehind(all: map<int, Mcasted>, of: Mcasted): Mcasted? {
+  fn firstAfter(all: map<int, SequencedMessage>, of: SequencedMessage): SequencedMessage? {
     var seq = of.seq + 1
     while isOfAnother(all, seq, of.from) limit 2_000 { seq := seq + 1 }
     return get(all, seq)
   }
-  fn isOfAnother(all: map<int, Mcasted>, seq: int, node: Node): bool {
+  fn isOfAnother(all: map<int, SequencedMessage>, seq: int, node: Node): bool {
     let m = get(all, seq)
     return match m {
       None => false
@@ -238,16 +239,16 @@ monitor WireLaws {
     }
   }
   /// Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
-  fn goOn(first: Mcasted?, second: Mcasted?): bool =
+  fn isContinued(first: SequencedMessage?, second: SequencedMessage?): bool =
     goesOn(first) == 0 or second == None or continues(second) == goesOn(first)
-  fn goesOn(m: Mcasted?): int = match m {
+  fn goesOn(m: SequencedMessage?): int = match m {
     None => 0
     Some(one) => match one.body {
       Packet(_, goesOn, _) => goesOn
       _ => 0
     }
   }
-  fn continues(m: Mcasted?): int = match m {
+  fn continues(m: SequencedMessage?): int = match m {
     None => 0
     Some(one) => match one.body {
       Packet(_, _, continues) => continues
@@ -265,9 +266,9 @@ monitor WireLaws {
 
   on JoinSent(join) at node {
     // A node stores a ring sequence number before sending it, and increments it at each start.
-    assert ringSeqNeverFalls: join.ringSeq >= get(said, node) ?? 0
+    assert ringSeqNeverFalls: join.ringSeq >= get(highestSent, node) ?? 0
     assert speaksOfItself: if join.leaving then node not in join.proc and node in join.failed else node in join.proc
-    heard(node, join.ringSeq)
+    noteRingSeq(node, join.ringSeq)
     if get(leftAt, node) ?? -1 < join.ringSeq {
       leftAt[node] := join.ringSeq
       forget()
@@ -289,34 +290,34 @@ monitor WireLaws {
     assert entriesStay:
       forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])
     assert ringIsNew: forall e in token.entries: e.oldRing.seq < token.ring.seq
-    know(
+    storeRing(
       token.ring,
       w with {
         members: token.members,
         entries: if size(token.entries) > size(w.entries) then token.entries else w.entries
       }
     )
-    heard(node, token.ring.seq)
+    noteRingSeq(node, token.ring.seq)
   }
 
   on MergeDetectSent(ring) at node {
     assert leftForGood: ring.seq > get(leftAt, node) ?? -1
     assert spokenByRep: node == ring.rep
-    heard(node, ring.seq)
+    noteRingSeq(node, ring.seq)
   }
   /// A node may send this for a ring that it has left, since it does not know whether the token is still held there.
   on HoldCancelSent(ring) at node { assert ofTheRing: mayBeOf(node, watched(ring).members) }
 
   // ---------------------------------------------------------------- bookkeeping
 
-  routine heard(node: Node, seq: int) {
-    if get(said, node) ?? -1 < seq { said[node] := seq }
+  routine noteRingSeq(node: Node, seq: int) {
+    if get(highestSent, node) ?? -1 < seq { highestSent[node] := seq }
   }
 
   /// Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
-  routine know(ring: Ring, w: Watched) {
+  routine storeRing(ring: Ring, w: ObservedRing) {
     if ring not in rings {
-      met := met + 1
+      ringsSeen := ringsSeen + 1
       if size(rings) >= 32 {
         let oldest = min([one.born for r, one in rings])
         rings := { r: one for r, one in rings where one.born != oldest }

@@ -1,7 +1,7 @@
 /// Votequorum when messages arrive in any order, and a membership change may be interrupted before the exchange is complete.
 
 use totem/types: Regular, Multicast, Deliver
-use totem/sync: Speak
+use totem/sync: SyncTurn
 use votequorum/models/conf: Conf, Uniqueness
 
 /// A plain majority still satisfies its invariants.
@@ -31,7 +31,7 @@ model WaitsApart of Conf {
 model Majority3InTurn of Conf {
   nodes { speaking: InTurn }
   world {
-    views Regular, Multicast, Deliver, any order, turns Speak
+    views Regular, Multicast, Deliver, any order, turns SyncTurn
     partitions <= 2
     crashes <= 1
   }
@@ -43,7 +43,7 @@ model Majority3InTurn of Conf {
 model LastOfThree of Uniqueness {
   nodes { lastManStanding: true, speaking: InTurn }
   world {
-    views Regular, Multicast, Deliver, any order, turns Speak
+    views Regular, Multicast, Deliver, any order, turns SyncTurn
     partitions <= 2
     crashes <= 0
     restarts <= 0
@@ -55,7 +55,7 @@ model LastOfThree of Uniqueness {
 /// only itself and keeps quorum.
 model LastInNewView of LastOfThree {
   world {
-    views Regular, Multicast, Deliver, any order, turns Speak
+    views Regular, Multicast, Deliver, any order, turns SyncTurn
     partitions <= 2
     crashes <= 0
     restarts <= 0

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
-import { admits, after, unused } from '../../../gen/totem/envelope.ts'
+import { admits, unused, withCounter } from '../../../gen/totem/envelope.ts'
 import { random } from '../../core/random.ts'
 import { usually } from '../../testing/random.ts'
 import { type Authkey, authkey, readAuthkeys } from './authkey.ts'
@@ -271,7 +271,7 @@ describe('a replay window', () => {
           expect(admits(window, 1024, number)).toBe(fresh)
           if (fresh) {
             admitted.add(number)
-            window = after(window, 1024, number)
+            window = withCounter(window, 1024, number)
           }
           expect(window.missing.size).toBeLessThan(2048)
           highest = Math.max(highest, number)

@@ -1,4 +1,4 @@
-import type { GatherEntered } from '../../../../gen/totem/evs.ts'
+import type { GatherEntered } from '../../../../gen/totem/evs/messages.ts'
 import type { Service } from '../../daemon/service.ts'
 import { type Clock, every } from '../../host/clock.ts'
 import type { Transport } from '../../ring/udp.ts'
