@@ -3,6 +3,7 @@ import { shellWord } from '../../core/shell.ts'
 import { setOf } from '../../core/value.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { type Edit, withSection } from '../../policy/edits/tree.ts'
+import { overridden } from '../../policy/edits/values.ts'
 import { elementsAt } from '../../policy/elements.ts'
 import { reconfigured, type Scope } from './search/scope.ts'
 
@@ -52,29 +53,17 @@ export function addConstraint(text: string, name: string, attributes: Element['a
 /** Sets a meta-attribute of a resource, and removes the existing values from it and its members. */
 export function setMeta(id: string, name: string, value: string): CibEdit {
   return editSection(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
-    all.map(one =>
-      one.attributes.id === id
-        ? { ...one, children: withPair(one.children, one, 'meta_attributes', name, value) }
-        : one,
-    ),
+    all.map(one => (one.attributes.id === id ? { ...one, children: overridden(one.children, one, name, value) } : one)),
   )
 }
 
 export function setResourceDefault(name: string, value: string): CibEdit {
   return editSection(`set ${name}=${value} in the resource defaults`, [], 'rsc_defaults', (all, root) =>
-    withPair(all, root, 'meta_attributes', name, value),
+    overridden(all, root, name, value),
   )
 }
 
 export function cleanUp(name: string): Change {
   const text = `repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
   return { text, ids: [], apply: scope => ({ ...scope, start: cleaned(scope.start, setOf([name])) }) }
-}
-
-function withPair(children: Element[], at: Element, set: string, name: string, value: string): Element[] {
-  const without = (all: Element[]): Element[] =>
-    all
-      .filter(one => one.name !== 'nvpair' || one.attributes.name !== name)
-      .map(one => ({ ...one, children: without(one.children) }))
-  return [...without(children), elementsAt(at).pairs(set, name, { [name]: value })]
 }

@@ -30,17 +30,29 @@ export function lineageOf(root: Element, id: string): readonly [Element, ...Elem
 }
 
 /** Finds a node by name, or else by id. */
+export function findNode(root: Element, name: string | undefined): Element | undefined {
+  const all = nodesOf(root)
+  return all.find(one => one.attributes.uname === name) ?? all.find(one => one.attributes.id === name)
+}
+
+/** Like `findNode`, but throws `WrongRequest` if there is no such node. */
 export function nodeIn(root: Element, name: string): Element {
-  const all = childrenOf(within(root, 'configuration', 'nodes'), 'node')
-  return (
-    all.find(one => unameOf(one) === name) ??
-    all.find(one => idOf(one) === name) ??
-    unknownName('node', name, all.map(unameOf))
-  )
+  return findNode(root, name) ?? unknownName('node', name, nodesOf(root).map(unameOf))
+}
+
+export function nodesOf(root: Element): readonly Element[] {
+  return childrenOf(within(root, 'configuration', 'nodes'), 'node')
 }
 
 export function unameOf(node: Element): string {
   return node.attributes.uname ?? idOf(node)
+}
+
+/** Replaces the child `old`, or appends a child if `old` is undefined. Returns `parent` itself if nothing changes. */
+export function withChild(parent: Element, old: Element | undefined, now: Element): Element {
+  if (old === now) return parent
+  const { children } = parent
+  return { ...parent, children: old ? children.with(children.indexOf(old), now) : [...children, now] }
 }
 
 /** Replaces the children of a section of the configuration. A missing section is appended. */
@@ -48,8 +60,7 @@ export function withSection(root: Element, name: string, change: (children: Elem
   const inside = (configuration: Element): Element => {
     const old = within(configuration, name)
     const section = { ...(old ?? elementsAt(configuration).element(name, {})), children: change(old?.children ?? []) }
-    const { children } = configuration
-    return { ...configuration, children: old ? children.with(children.indexOf(old), section) : [...children, section] }
+    return withChild(configuration, old, section)
   }
   return { ...root, children: root.children.map(one => (one.name === 'configuration' ? inside(one) : one)) }
 }
@@ -64,9 +75,9 @@ export function withResources(root: Element, ids: readonly string[], change: (re
   return withSection(root, 'resources', all => all.map(visit))
 }
 
-/** A valid XML id like `wanted` that the configuration does not use yet. */
-export function freshId(root: Element, wanted: string): string {
-  const used = new Set(descendants(within(root, 'configuration')).map(idOf))
+/** A valid XML id like `wanted` that no element within `scope` has. */
+export function freshId(root: Element, wanted: string, scope = within(root, 'configuration')): string {
+  const used = new Set(descendants(scope).map(idOf))
   const base = sanitisedId(wanted)
   let id = base
   for (let i = 1; used.has(id); i++) id = `${base}-${i}`

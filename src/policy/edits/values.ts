@@ -1,8 +1,21 @@
-import { type Element, within } from '../../formats/cib/xml.ts'
+import { sanitisedId } from '../../formats/cib/schema/values.ts'
+import { updating } from '../../formats/cib/verbatim.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { documentOf, resolved, resolvedChildren } from '../document.ts'
 import { elementsAt } from '../elements.ts'
 import { WrongRequest } from '../wrong-request.ts'
-import { freshId, idOf, isClone, lineageOf, membersOf, nodeIn, withResources, withSection } from './tree.ts'
+import {
+  findNode,
+  freshId,
+  idOf,
+  isClone,
+  lineageOf,
+  membersOf,
+  nodeIn,
+  withChild,
+  withResources,
+  withSection,
+} from './tree.ts'
 
 export type ValueSet = 'instance_attributes' | 'meta_attributes' | 'utilization'
 
@@ -12,28 +25,67 @@ export interface Pair {
   readonly value: string | null
 }
 
+/** A permanent node attribute, a cluster property or a default. */
+export interface SectionPair extends Pair {
+  /** `nodes`, `crm_config`, `rsc_defaults` or `op_defaults`. */
+  readonly section: string
+  /** By name or id. */
+  readonly node?: string | undefined
+  /** The id of its set. By default the pair is changed in every set that contains it and has no rule. */
+  readonly set?: string | undefined
+}
+
 /** Sets a parameter or meta-attribute. As with crm_resource, a parameter of a clone goes to the resource in it. */
 export function withValue(root: Element, resource: string, kind: ValueSet, pair: Pair): Element {
   const [named] = lineageOf(root, resource)
   const inner = kind !== 'meta_attributes' && isClone(named) && ownValue(named, kind, pair.name) === undefined
   const id = idOf((inner ? membersOf(named)[0] : undefined) ?? named)
-  return withResources(root, [id], one => ({
-    ...one,
-    children: withPair(root, one.children, { kind, id: `${id}-${kind}` }, pair),
-  }))
+  return withResources(root, [id], one => withOwnPair(root, one, { kind, id: `${id}-${kind}` }, pair))
 }
 
-/** Sets a permanent node attribute. */
-export function withNodeAttribute(
-  root: Element,
-  name: string,
-  pair: Pair,
-  kind: ValueSet = 'instance_attributes',
-): Element {
+export function withNodeUtilization(root: Element, name: string, pair: Pair): Element {
   const node = nodeIn(root, name)
-  const id = `nodes-${idOf(node)}${kind === 'instance_attributes' ? '' : `-${kind}`}`
-  const children = withPair(root, node.children, { kind, id }, pair)
-  return withSection(root, 'nodes', all => all.with(all.indexOf(node), { ...node, children }))
+  const changed = withOwnPair(root, node, { kind: 'utilization', id: `nodes-${idOf(node)}-utilization` }, pair)
+  return withSection(root, 'nodes', all => all.with(all.indexOf(node), changed))
+}
+
+/**
+ * Sets a pair as `crm_attribute` does, and gives new sets and pairs the ids that it would give them. Returns `root` itself if it has the
+ * value already. The id of a new pair ends with `label`.
+ */
+export function withPair(root: Element, pair: SectionPair, label: string = pair.name): Element {
+  const { section, name, value } = pair
+  const node = section === 'nodes' ? findNode(root, pair.node) : undefined
+  const [kind, id] = node
+    ? ['instance_attributes', `nodes-${node.attributes.id}`]
+    : section === 'crm_config'
+      ? ['cluster_property_set', 'cib-bootstrap-options']
+      : ['meta_attributes', `${section}-options`]
+  const setId = pair.set && sanitisedId(pair.set)
+  const { element } = elementsAt(root)
+
+  function changed(owner: Element): Element {
+    const sets = childrenOf(owner, kind).filter(set => (setId ? idOf(set) === setId : isPlain(set)))
+    const found = sets.flatMap(set => set.children.filter(isPairNamed(name)))
+    if (found.length > 0 || value === null)
+      return found.every(one => one.attributes.value === value) ? owner : assigned(owner, sets, pair)
+    const old = sets.find(set => idOf(set) === id) ?? (section === 'crm_config' && !setId ? undefined : sets[0])
+    const set = old ?? element(kind, { id: setId || freshId(root, id, root) })
+    const added = element('nvpair', { id: freshId(root, `${set.attributes.id ?? id}-${label}`, root), name, value })
+    return withChild(owner, old, withChild(set, undefined, added))
+  }
+
+  return updating(root, ['configuration', section], owner => {
+    if (section !== 'nodes') return changed(owner)
+    return node ? withChild(owner, node, changed(node)) : owner
+  })
+}
+
+/** Removes a meta-attribute from these elements at any depth, and appends a set with its new value, at the source position of `at`. */
+export function overridden(children: Element[], at: Element, name: string, value: string): Element[] {
+  const without = (all: Element[]): Element[] =>
+    all.filter(one => !isPairNamed(name)(one)).map(one => ({ ...one, children: without(one.children) }))
+  return [...without(children), elementsAt(at).pairs('meta_attributes', name, { [name]: value })]
 }
 
 /** An element's own value, ignoring references, templates and inheritance. */
@@ -43,18 +95,17 @@ export function ownValue({ children }: Element, kind: ValueSet, name: string): s
 }
 
 /** `id` is that of the set to prefer, and to create if there is none. */
-function withPair(
+function withOwnPair(
   root: Element,
-  children: Element[],
+  owner: Element,
   { kind, id }: { readonly kind: string; readonly id: string },
   { name, value }: Pair,
-): Element[] {
+): Element {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: XML cannot hold them
   if (/[\x00-\x08\v\f\x0e-\x1f]/.test(name + value)) throw new WrongRequest('a CIB cannot hold control characters')
   const document = documentOf(root, 0)
-  const isNamed = (pair: Element): boolean => pair.name === 'nvpair' && pair.attributes.name === name
-  const isPlain = (set: Element): boolean => !('id-ref' in set.attributes) && !within(set, 'rule')
-  const sets = children.filter(one => one.name === kind)
+  const isNamed = isPairNamed(name)
+  const sets = childrenOf(owner, kind)
   const holders = sets.filter(
     set => set.children.some(isNamed) || resolvedChildren(document, resolved(document, set), 'nvpair').some(isNamed),
   )
@@ -64,15 +115,29 @@ function withPair(
     throw new WrongRequest(
       `${name} is set by a rule or an id-ref in ${idOf(resolved(document, indirect))}: change it with muster cib`,
     )
-  if (holders.length > 0 || value === null) {
-    const changed = (pair: Element): Element[] =>
-      !isNamed(pair) ? [pair] : value === null ? [] : [{ ...pair, attributes: { ...pair.attributes, value } }]
-    return children.map(set => (holders.includes(set) ? { ...set, children: set.children.flatMap(changed) } : set))
-  }
+  if (holders.length > 0 || value === null) return assigned(owner, holders, { name, value })
   const { element } = elementsAt(root)
   const old = sets.find(set => isPlain(set) && idOf(set) === id) ?? sets.find(isPlain)
   const set = old ?? element(kind, { id: freshId(root, id) })
   const pair = element('nvpair', { id: freshId(root, `${idOf(set)}-${name}`), name, value })
-  const filled = { ...set, children: [...set.children, pair] }
-  return old ? children.with(children.indexOf(old), filled) : [...children, filled]
+  return withChild(owner, old, withChild(set, undefined, pair))
+}
+
+/** Changes or deletes the pair in those of these sets that contain it. */
+function assigned(owner: Element, sets: readonly Element[], { name, value }: Pair): Element {
+  const changed = (one: Element): Element[] =>
+    !isPairNamed(name)(one) ? [one] : value === null ? [] : [{ ...one, attributes: { ...one.attributes, value } }]
+  const children = owner.children.map(set =>
+    sets.includes(set) ? { ...set, children: set.children.flatMap(changed) } : set,
+  )
+  return { ...owner, children }
+}
+
+function isPairNamed(name: string): (element: Element) => boolean {
+  return one => one.name === 'nvpair' && one.attributes.name === name
+}
+
+/** Whether a set applies unconditionally, and is no reference to another set. */
+function isPlain(set: Element): boolean {
+  return !('id-ref' in set.attributes) && !within(set, 'rule')
 }

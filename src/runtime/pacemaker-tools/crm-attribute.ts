@@ -1,5 +1,5 @@
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { withNodeAttribute } from '../../policy/edits/values.ts'
+import { withNodeUtilization } from '../../policy/edits/values.ts'
 import { exit, ToolError } from './exit.ts'
 import type { Parsed } from './options.ts'
 import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
@@ -71,7 +71,7 @@ async function run(command: Command | undefined, flags: Flags, target: Target): 
   if ('utilization' in flags)
     await cluster.edit({
       summary: `set utilization ${name} of ${node}`,
-      change: root => withNodeAttribute(root, node ?? '', { name, value }, 'utilization'),
+      change: root => withNodeUtilization(root, node ?? '', { name, value }),
     })
   else await cluster.setPermanent({ section, node, set, name, value })
   if (value !== null || !found[0] || 'quiet' in flags) return ''

@@ -10,13 +10,14 @@ import { type Answer, type ControllerState, satellitesOf } from '../../../gen/cl
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'
+import { keepingStandby, withStandby } from '../../policy/edits/standby.ts'
+import { findNode } from '../../policy/edits/tree.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import type { ResourceRequest } from '../protocol/request.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
-import { keepingStandby, nodeIn, withStandby } from './cib/pairs.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
@@ -116,7 +117,7 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
   function setStandby(name: string, on: boolean): Promise<Result> {
     return edit({
       summary: `${on ? 'standby' : 'online'} ${name}`,
-      change: root => (nodeIn(root, name) ? withStandby(root, name, on) : { error: `${name} is not in the CIB` }),
+      change: root => (findNode(root, name) ? withStandby(root, name, on) : { error: `${name} is not in the CIB` }),
     })
   }
 

@@ -1,10 +1,10 @@
 import type { Cluster, Configuration } from '../../../../gen/cluster.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
+import { withStandby } from '../../../policy/edits/standby.ts'
 import { patchedSource } from '../../../specs/externs/cib-delta.ts'
 import { nameIn } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
-import { withStandby } from './pairs.ts'
 
 /** Attributes of the root element that describe the state of a cluster rather than its configuration. */
 const volatileAttributes: ReadonlySet<string> = new Set([

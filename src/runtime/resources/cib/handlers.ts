@@ -1,6 +1,8 @@
 import { diffOf } from '../../../formats/cib/patchset.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
+import { findNode } from '../../../policy/edits/tree.ts'
+import { type SectionPair, withPair } from '../../../policy/edits/values.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { nameIn } from '../cluster.ts'
 import type { RequestsOptions } from '../requests.ts'
@@ -9,7 +11,6 @@ import { accessDenied } from './access.ts'
 import { epochOfPatch, parsed, patched, patchSummary, rolledBack } from './changes.ts'
 import type { Editor, EditRequest, EditResult } from './editor.ts'
 import { epochOf, exportedAt, oldestEpoch } from './export.ts'
-import { nodeIn, type Pair, withPair } from './pairs.ts'
 
 /** The answer to `cib-history`, the newest change first. `oldest` is the earliest epoch that can be restored; `at` is in seconds. */
 export type CibHistory = {
@@ -71,12 +72,12 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
   }
 }
 
-function setPair({ edit }: Editor, pair: Pair): Promise<EditResult> {
+function setPair({ edit }: Editor, pair: SectionPair): Promise<EditResult> {
   const { section, node, name, value } = pair
   return edit({
     summary: `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`,
     change: root =>
-      section === 'nodes' && !nodeIn(root, node) ? { error: `there is no node ${node}` } : withPair(root, pair),
+      section === 'nodes' && !findNode(root, node) ? { error: `there is no node ${node}` } : withPair(root, pair),
   })
 }
 

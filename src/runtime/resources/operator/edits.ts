@@ -2,12 +2,12 @@ import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { banned, cleared, moved, type Placement } from '../../../policy/edits/placement.ts'
 import { disabled, enabled, inMaintenance } from '../../../policy/edits/roles.ts'
+import { withStandby } from '../../../policy/edits/standby.ts'
 import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
-import { type Pair, type ValueSet, withValue } from '../../../policy/edits/values.ts'
+import { type Pair, type ValueSet, withPair, withValue } from '../../../policy/edits/values.ts'
 import { WrongRequest } from '../../../policy/wrong-request.ts'
 import type { Request } from '../../protocol/request.ts'
 import type { EditRequest } from '../cib/editor.ts'
-import { withPair, withStandby } from '../cib/pairs.ts'
 
 type EditCommand = Omit<Extract<Request, { readonly do: 'resources-edit' }>, 'do' | 'dryRun'>
 
