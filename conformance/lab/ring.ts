@@ -5,7 +5,9 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Model } from '../../src/formats/knet/compression.ts'
 import type { Crypto } from '../../src/formats/knet/crypto.ts'
-import { type Member, MusterMember, type MusterOptions, RealMember, type QuorumView } from './members.ts'
+import { until } from '../../src/launch/until.ts'
+import { sleep } from '../../src/runtime/host/timer.ts'
+import { type Member, MusterMember, type MusterOptions, type QuorumView, RealMember } from './members.ts'
 import { Network } from './network.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
@@ -148,9 +150,8 @@ export class Ring {
    * Waits until the membership of each running node is its partition, and returns the views. Votes are not compared. After the timeout,
    * nodes with another membership are omitted.
    */
-  async parted(): Promise<ReadonlyMap<number, QuorumView>> {
-    const deadline = Date.now() + timeoutMs
-    for (;;) {
+  parted(): Promise<ReadonlyMap<number, QuorumView>> {
+    const observe = async (): Promise<ReadonlyMap<number, QuorumView>> => {
       const seen = new Map<number, QuorumView>()
       for (const group of this.#groups)
         for (const node of group) {
@@ -158,24 +159,21 @@ export class Ring {
           const side = group.filter(other => this.of(other).up()).sort((a, b) => a - b)
           if (one?.members.join() === side.join()) seen.set(node, one)
         }
-      const up = [...this.members.values()].filter(one => one.up()).length
-      if (seen.size === up || Date.now() > deadline) return seen
-      await new Promise(resolve => setTimeout(resolve, 100))
+      return seen
     }
+    return until(observe, timeoutMs, 100, seen => seen.size === this.#running())
   }
 
   /** Like `parted`, but also waits until no new ring has formed for `quietMs`. Returns `undefined` after the timeout. */
-  async stable(quietMs: number): Promise<ReadonlyMap<number, QuorumView> | undefined> {
-    const deadline = Date.now() + timeoutMs
-    for (;;) {
+  stable(quietMs: number): Promise<ReadonlyMap<number, QuorumView> | undefined> {
+    const observe = async (): Promise<ReadonlyMap<number, QuorumView> | undefined> => {
       const before = await this.parted()
-      await new Promise(resolve => setTimeout(resolve, quietMs))
+      await sleep(quietMs)
       const after = await this.parted()
-      const up = [...this.members.values()].filter(one => one.up()).length
       const same = [...after].every(([node, { ring }]) => before.get(node)?.ring === ring)
-      if (same && after.size === up) return after
-      if (Date.now() > deadline) return undefined
+      return same && after.size === this.#running() ? after : undefined
     }
+    return until(observe, timeoutMs, 0)
   }
 
   /**
@@ -183,13 +181,17 @@ export class Ring {
    * timeout, returns the differences and the end of each node's log.
    */
   async settled(paused: ReadonlySet<number> = new Set()): Promise<string[]> {
-    const deadline = Date.now() + timeoutMs
-    for (;;) {
-      const found = await this.#differences(paused)
-      if (found.length === 0) return found
-      if (Date.now() > deadline) return [...found, ...this.#logTails()]
-      await new Promise(resolve => setTimeout(resolve, 150))
-    }
+    const found = await until(
+      () => this.#differences(paused),
+      timeoutMs,
+      150,
+      all => all.length === 0,
+    )
+    return found.length === 0 ? found : [...found, ...this.#logTails()]
+  }
+
+  #running(): number {
+    return [...this.members.values()].filter(one => one.up()).length
   }
 
   #logTails(): string[] {

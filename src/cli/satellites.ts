@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { shellWord } from '../core/shell.ts'
+import { until } from '../launch/until.ts'
 import { satellitesText } from '../report/satellites-text.ts'
 import { Refusal } from '../runtime/control/control.ts'
 import type { SatellitesReport } from '../runtime/satellites/report.ts'
@@ -115,12 +115,10 @@ async function explained(error: unknown, node: Ask, request: NodeRequest): Promi
 }
 
 /** Polls until none of these satellites is connecting, or until the timeout, and returns the last report. */
-async function settled(node: Ask, moving: ReadonlySet<number>, seconds: number): Promise<SatellitesReport> {
-  for (const end = performance.now() + 1000 * seconds; ; await sleep(250)) {
-    const report = await node<SatellitesReport>({ do: 'satellites' })
-    const underWay = report.satellites.some(one => moving.has(one.node) && one.state === 'connecting')
-    if (!underWay || performance.now() >= end) return report
-  }
+function settled(node: Ask, moving: ReadonlySet<number>, seconds: number): Promise<SatellitesReport> {
+  const done = ({ satellites }: SatellitesReport): boolean =>
+    !satellites.some(one => moving.has(one.node) && one.state === 'connecting')
+  return until(() => node<SatellitesReport>({ do: 'satellites' }), 1000 * seconds, 250, done)
 }
 
 function parentsIn({ satellites }: SatellitesReport): ReadonlyMap<number, number | undefined> {

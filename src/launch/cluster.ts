@@ -11,6 +11,7 @@ import { sleep } from '../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
 import { printFaults, type ScriptedFault, scriptCommand } from '../simulate/fault-script.ts'
 import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
+import { until } from './until.ts'
 
 export interface ClusterOptions {
   readonly conf: CorosyncConf
@@ -117,11 +118,10 @@ const settleTimeout = 10_000
 
 async function statusesOf(nodes: readonly NodeProcess[], cuts: Cuts): Promise<readonly Status[]> {
   const healthy = nodes.every(node => node.up()) && cuts.groups.length + cuts.oneway.length === 0
-  for (const until = performance.now() + settleTimeout; ; await sleep(100)) {
-    const up = nodes.filter(node => node.up())
-    const statuses = (await Promise.all(up.map(node => answerOf(node, { do: 'status' })))) as unknown as Status[]
-    if (!healthy || isSettled(statuses, nodes.length) || performance.now() > until) return statuses
-  }
+  const statusOf = async (node: NodeProcess): Promise<Status> =>
+    (await answerOf(node, { do: 'status' })) as unknown as Status
+  const observe = (): Promise<Status[]> => Promise.all(nodes.filter(node => node.up()).map(statusOf))
+  return until(observe, settleTimeout, 100, all => !healthy || isSettled(all, nodes.length))
 }
 
 interface Cuts {
@@ -139,7 +139,7 @@ interface RunningCluster {
 }
 
 async function injectAll(acts: readonly ScriptedFault[], cluster: RunningCluster): Promise<void> {
-  const waiting = (until: number) => sleep(Math.max(0, cluster.began + until - performance.now()))
+  const waiting = (time: number) => sleep(Math.max(0, cluster.began + time - performance.now()))
   for (const fault of acts) {
     await waiting(fault.at)
     cluster.progress(`${(fault.at / 1000).toFixed(1)} s: ${scriptCommand(fault)}`)

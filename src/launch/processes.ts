@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import type { NodeId } from '../core/machine.ts'
 import { ask, controlPath, Refusal } from '../runtime/control/control.ts'
 import type { Json } from '../trace/values.ts'
+import { until } from './until.ts'
 
 export interface ProcessOptions {
   readonly id: NodeId
@@ -31,7 +32,7 @@ export interface ProcessOptions {
 /** One node in a process of its own, which may be killed and started again. */
 export interface NodeProcess {
   readonly id: NodeId
-  /** Resolves when the node untilReady on its control socket; rejects when it ended instead, or after `startLimit`. */
+  /** Resolves when the node answers on its control socket; rejects when it ended instead, or after `startLimit`. */
   readonly start: () => Promise<void>
   /** Sends SIGKILL, and resolves when the process has exited. */
   readonly kill: () => Promise<void>
@@ -114,17 +115,15 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
   }
 
   async function untilReady(): Promise<void> {
-    const until = performance.now() + startLimit
-    while (performance.now() < until) {
+    const answers = (): Promise<boolean> => {
       if (!child) throw new Error(surprises.at(-1) ?? `node ${id} exited`)
-      try {
-        await ask(socket, { do: 'status' }, 1000)
-        return
-      } catch {
-        await new Promise(resolve => setTimeout(resolve, 20))
-      }
+      return ask(socket, { do: 'status' }, 1000).then(
+        () => true,
+        () => false,
+      )
     }
-    throw new Timeout(`node ${id} did not start within ${startLimit / 1000} s`)
+    if (!(await until(answers, startLimit, 20)))
+      throw new Timeout(`node ${id} did not start within ${startLimit / 1000} s`)
   }
 
   return {

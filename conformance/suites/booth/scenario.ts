@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '../../../src/launch/until.ts'
 
 export interface Scenario {
   /** Runs only with MUSTER_NIGHTLY. */
@@ -22,11 +22,7 @@ export class Checks {
   }
 
   async until(what: string, holds: () => unknown): Promise<void> {
-    const end = performance.now() + 90_000
-    while (!(await holds())) {
-      if (performance.now() > end) throw new Error(`timed out waiting until ${what}`)
-      await sleep(100)
-    }
+    if (!(await until(holds, 90_000, 100))) throw new Error(`timed out waiting until ${what}`)
     this.count++
   }
 }

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { until } from '../../../src/launch/until.ts'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Attempt } from '../live/finding.ts'
+import { type Attempt, on } from '../live/finding.ts'
 
 /** The attempts per run. The race occurred in 3 of 130 attempts with a token timeout of 300 ms, and in none of 93 with longer ones. */
 const tries = Number(process.env.MUSTER_TRIES ?? 10)
@@ -60,13 +61,14 @@ function formed(ring: Ring, node: number): { readonly at: number; readonly membe
 
 /** Waits for the node's next ring, and returns when it formed. */
 async function next(ring: Ring, node: number, before: number | undefined): Promise<number> {
-  const until = Date.now() + 25_000
-  for (;;) {
-    const last = formed(ring, node)
-    if (last && last.at !== before) return last.at
-    if (Date.now() > until) throw new Error(`node ${node} forms no ring`)
-    await pause(10)
-  }
+  const last = await until(
+    () => formed(ring, node),
+    25_000,
+    10,
+    one => one !== undefined && one.at !== before,
+  )
+  if (!last || last.at === before) throw new Error(`node ${node} forms no ring`)
+  return last.at
 }
 
 /** Returns the current time as log timestamps give it, in milliseconds since midnight. */

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import { makeTrialCertificates } from '../../../src/runtime/ring/tls/trial-certificates.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
@@ -116,9 +116,8 @@ export class Stage {
   }
 
   async #until(what: string, holds: () => Promise<boolean>): Promise<void> {
-    for (const end = performance.now() + patienceMs; performance.now() < end; await sleep(200))
-      if (await holds().catch(() => false)) return
-    throw new Error(`timed out waiting until ${what}`)
+    if (!(await until(() => holds().catch(() => false), patienceMs, 200)))
+      throw new Error(`timed out waiting until ${what}`)
   }
 }
 

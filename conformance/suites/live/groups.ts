@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { until } from '../../../src/launch/until.ts'
 import type { RecordingClient } from '../../lab/group-clients.ts'
 import type { Ring } from '../../lab/ring.ts'
 
@@ -18,14 +19,9 @@ function membersOf({ told }: RecordingClient): number {
   return last === undefined ? 0 : (last.split(';')[0] as string).split(',').length
 }
 
-/** Waits for a condition, and returns `false` after the timeout. */
-async function until(what: () => boolean): Promise<boolean> {
-  const end = Date.now() + timeoutMs
-  while (!what()) {
-    if (Date.now() > end) return false
-    await pause(20)
-  }
-  return true
+/** Waits until the condition holds for every client, and returns `false` after the timeout. */
+function untilAll(clients: readonly RecordingClient[], holds: (one: RecordingClient) => boolean): Promise<boolean> {
+  return until(() => clients.every(holds), timeoutMs, 20)
 }
 
 /** Each client sends `count` numbered messages, every tenth of them large. */
@@ -117,7 +113,7 @@ async function awaitAndCompare(
   what: string,
   shows: (one: RecordingClient) => boolean,
 ): Promise<string[]> {
-  if (await until(() => clients.every(shows))) return differences(clients, members)
+  if (await untilAll(clients, shows)) return differences(clients, members)
   const odd = clients.filter(one => !shows(one)).map(one => one.node)
   return [`node ${odd.join(', ')}: ${what} never came`, ...differences(clients, members)]
 }
@@ -126,7 +122,7 @@ async function awaitAndCompare(
 export async function ordered(ring: Ring, all: readonly number[], going: readonly number[]): Promise<string[]> {
   const clients = await joinClients(ring, all, 'order')
   try {
-    if (!(await until(() => clients.every(one => membersOf(one) === all.length)))) return ['they never came together']
+    if (!(await untilAll(clients, one => membersOf(one) === all.length))) return ['they never came together']
     await sendNumbered(clients, 'hello', 60)
     const numbered = await awaitAndCompare(
       clients,
@@ -165,13 +161,13 @@ export async function apart(ring: Ring, all: readonly number[], side: readonly n
   const clients = await joinClients(ring, all, 'apart')
   const sizeOf = (one: RecordingClient) => (side.includes(one.node) ? side.length : other.length)
   try {
-    if (!(await until(() => clients.every(one => membersOf(one) === all.length)))) return ['they never came together']
+    if (!(await untilAll(clients, one => membersOf(one) === all.length))) return ['they never came together']
     const sending = sendNumbered(clients, 'on', 400)
     await pause(500)
     ring.split(side, other)
-    const found = (await until(() => clients.every(one => membersOf(one) === sizeOf(one)))) ? [] : ['they never split']
+    const found = (await untilAll(clients, one => membersOf(one) === sizeOf(one))) ? [] : ['they never split']
     ring.heal()
-    if (!(await until(() => clients.every(one => membersOf(one) === all.length)))) found.push('they never merged')
+    if (!(await untilAll(clients, one => membersOf(one) === all.length))) found.push('they never merged')
     await sending
     await sendNumbered(clients, 'end', 20)
     const told = await awaitAndCompare(
@@ -198,7 +194,7 @@ export async function nodeDies(ring: Ring, all: readonly number[], node: number)
   const clients = await joinClients(ring, all, 'dying')
   const rest = clients.filter(one => one.node !== node)
   try {
-    if (!(await until(() => clients.every(one => membersOf(one) === all.length)))) return ['they never came together']
+    if (!(await untilAll(clients, one => membersOf(one) === all.length))) return ['they never came together']
     const sending = sendNumbered(clients, 'on', 150)
     await pause(300)
     ring.of(node).signal('SIGKILL')
@@ -230,7 +226,7 @@ export async function undisturbed(
     for (const one of clients) one.send(Buffer.from(`on ${sent++}`.padEnd(bytes, ` ${sent}`)))
   }
   try {
-    if (!(await until(() => clients.every(one => membersOf(one) === all.length)))) return ['they never came together']
+    if (!(await untilAll(clients, one => membersOf(one) === all.length))) return ['they never came together']
     const before = await ringNow()
     round()
     const sending = setInterval(round, 100)

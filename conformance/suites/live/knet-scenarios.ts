@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { type Crypto, openFrame, sealer } from '../../../src/formats/knet/crypto.ts'
 import { readCapture } from '../../../src/formats/pcap.ts'
+import { until } from '../../../src/launch/until.ts'
 import type { Ring } from '../../lab/ring.ts'
 import { undisturbed } from './groups.ts'
 import type { Roles, Scenario } from './suite.ts'
@@ -74,11 +75,6 @@ function linksAre(ring: Ring, up: readonly number[]): Promise<string[]> {
   })
 }
 
-async function eventually(differences: () => Promise<string[]>): Promise<string[]> {
-  const end = Date.now() + timeoutMs
-  for (;;) {
-    const found = await differences()
-    if (found.length === 0 || Date.now() > end) return found
-    await pause(250)
-  }
+function eventually(differences: () => Promise<string[]>): Promise<string[]> {
+  return until(differences, timeoutMs, 250, found => found.length === 0)
 }

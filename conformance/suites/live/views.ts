@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { connectViews, type ViewsClient, type ViewsEvent } from '../../../src/client/index.ts'
+import { until } from '../../../src/launch/until.ts'
 import type { MusterMember } from '../../lab/members.ts'
 import type { Ring } from '../../lab/ring.ts'
 
@@ -36,8 +37,7 @@ function membershipOf({ events }: ViewMember): string {
 
 /** Waits until each client has this membership, and returns those that have another. */
 async function awaitMembership(clients: readonly ViewMember[], expected: string): Promise<string[]> {
-  const end = Date.now() + timeoutMs
-  while (Date.now() < end && clients.some(one => membershipOf(one) !== expected)) await pause(20)
+  await until(() => clients.every(one => membershipOf(one) === expected), timeoutMs, 20)
   return clients
     .filter(one => membershipOf(one) !== expected)
     .map(one => `node ${one.node} has ${membershipOf(one)}, not ${expected}`)
@@ -89,8 +89,7 @@ function differences(clients: readonly ViewMember[]): string[] {
 async function receivedAll(clients: readonly ViewMember[], tag: string, count: number): Promise<string[]> {
   const received = (one: ViewMember) =>
     [...byView(one).values()].flat().filter(text => text.includes(` ${tag} `)).length
-  const end = Date.now() + timeoutMs
-  while (Date.now() < end && clients.some(one => received(one) < count)) await pause(20)
+  await until(() => clients.every(one => received(one) >= count), timeoutMs, 20)
   return clients
     .filter(one => received(one) !== count)
     .map(one => `node ${one.node} heard ${received(one)} of ${count}`)

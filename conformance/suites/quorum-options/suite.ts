@@ -2,6 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
+import { until } from '../../../src/launch/until.ts'
+import { sleep } from '../../../src/runtime/host/timer.ts'
 import { RealMember } from '../../lab/members.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { Network } from '../../lab/network.ts'
@@ -91,22 +93,22 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
   const member = new RealMember(slot, network, own, conf)
   member.start()
   try {
-    const until = Date.now() + timeoutMs
-    for (;;) {
-      await new Promise(resolve => setTimeout(resolve, 100))
-      if (!member.up()) return refused
-      const seen = await member.see()
-      if (seen && seen.members.length > 0) {
-        // The tie-breaker list appears only in the log. No node has the id 0.
-        const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
-        const values = member.values('runtime.config.totem.')
-        return [
-          formatStatus({ ...seen, listed: listed.filter(id => id > 0) }),
-          ...timers.map(([key]) => `${key} ${values.get(key)}`),
-        ].join(', ')
-      }
-      if (Date.now() > until) return 'does not answer'
-    }
+    await sleep(100)
+    const seen = await until(
+      () => member.see(),
+      timeoutMs,
+      100,
+      one => !member.up() || Boolean(one?.members.length),
+    )
+    if (!member.up()) return refused
+    if (!seen?.members.length) return 'does not answer'
+    // The tie-breaker list appears only in the log. No node has the id 0.
+    const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
+    const values = member.values('runtime.config.totem.')
+    return [
+      formatStatus({ ...seen, listed: listed.filter(id => id > 0) }),
+      ...timers.map(([key]) => `${key} ${values.get(key)}`),
+    ].join(', ')
   } finally {
     member.signal('SIGKILL')
     await member.gone()

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../../src/formats/print-conf.ts'
 import { onLoopback } from '../../../src/launch/cluster.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
+import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import { loadSpecs, packageRoot } from '../../../src/specs/load.ts'
@@ -106,14 +106,8 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
       list(listed)
       for (const one of first) await one.ask({ do: 'reload' })
     },
-    until: async holds => {
-      for (const end = performance.now() + timeoutMs; performance.now() < end; await sleep(50)) {
-        // The queried node may be fenced at this moment.
-        const seen = await now().catch(() => undefined)
-        if (seen && holds(seen)) return true
-      }
-      return false
-    },
+    // The queried node may be fenced at this moment.
+    until: holds => until(() => now().then(holds, () => false), timeoutMs),
     logged: what => log.some(line => what.test(line)),
     surprises: () => nodes.flatMap(one => one.surprises()),
     stop: async () => void (await Promise.all(nodes.map(one => one.stop()))),

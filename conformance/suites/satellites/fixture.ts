@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process'
+import { until } from '../../../src/launch/until.ts'
 import type { SatellitesReport } from '../../../src/runtime/satellites/report.ts'
 import type { FleetConf } from './conf.ts'
 import type { Crowd } from './crowd.ts'
 import { type Fleet, muster } from './fleet.ts'
-import { type Listener, until } from './listener.ts'
+import type { Listener } from './listener.ts'
 
 /** The cluster that the scenarios use in turn: three parents, node 4, which is no parent, and satellites in one group. */
 export interface Fixture {

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { connectGroup, type GroupClient } from '../../../src/client/index.ts'
 
 /** A client in a group, and what it has received. */
@@ -28,11 +27,4 @@ export async function listen(socket: string, group: string, pid = 1): Promise<Li
   const listener: Listener = { client, received: [], members: 0, left: [] }
   await client.join(group)
   return listener
-}
-
-/** Whether the condition came to hold in time. */
-export async function until(holds: () => boolean | Promise<boolean>, timeoutMs = 60_000, pause = 50): Promise<boolean> {
-  for (const end = performance.now() + timeoutMs; performance.now() < end; await sleep(pause))
-    if (await holds()) return true
-  return holds()
 }

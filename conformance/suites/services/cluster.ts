@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '../../../src/launch/until.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { Lab } from '../../lab/hosts/lab.ts'
 import type { Stack, Status } from '../../lab/hosts/stack.ts'
@@ -171,12 +172,7 @@ export class Cluster {
     this.lab.log(`ok: ${what}`)
   }
   async within(seconds: number, holds: Condition): Promise<boolean> {
-    const end = performance.now() + seconds * 1000
-    while (!(await holds())) {
-      if (performance.now() > end) return false
-      await sleep(200)
-    }
-    return true
+    return Boolean(await until(holds, seconds * 1000, 200))
   }
 }
 

@@ -1,6 +1,7 @@
 import { mkdirSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '../../../src/launch/until.ts'
 import { ask } from '../../../src/runtime/control/control.ts'
 import type { TicketStatus } from '../../../src/runtime/tickets/ticket.ts'
 import { addressOf } from '../../lab/hosts/bridge.ts'
@@ -199,11 +200,7 @@ export class Sites {
   }
 
   async until(what: string, holds: () => unknown): Promise<void> {
-    const end = performance.now() + 120_000
-    while (!(await holds())) {
-      if (performance.now() > end) throw new Error(`timed out waiting until ${what}`)
-      await sleep(200)
-    }
+    if (!(await until(holds, 120_000, 200))) throw new Error(`timed out waiting until ${what}`)
     this.expect(what, true)
   }
 

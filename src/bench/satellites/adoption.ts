@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { firstSatellite, satelliteIds } from '../../../conformance/suites/satellites/conf.ts'
 import type { Crowd } from '../../../conformance/suites/satellites/crowd.ts'
-import { gap, type Listener, listen, until } from '../../../conformance/suites/satellites/listener.ts'
+import { gap, type Listener, listen } from '../../../conformance/suites/satellites/listener.ts'
+import { until } from '../../launch/until.ts'
 import { type Line, type Rig, seconds, withRig } from './rig.ts'
 
 interface AdoptionOptions {

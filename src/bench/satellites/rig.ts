@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type ForkedCrowd, forkCrowd } from '../../../conformance/suites/satellites/crowd-process.ts'
 import { createFleet, type Fleet } from '../../../conformance/suites/satellites/fleet.ts'
-import { until } from '../../../conformance/suites/satellites/listener.ts'
+import { until } from '../../launch/until.ts'
 import { measuredNode } from './measured-node.ts'
 
 export type Line = (what: string, value: string) => void

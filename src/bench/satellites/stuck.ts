@@ -1,6 +1,7 @@
 import { satelliteIds } from '../../../conformance/suites/satellites/conf.ts'
-import { listen, until } from '../../../conformance/suites/satellites/listener.ts'
+import { listen } from '../../../conformance/suites/satellites/listener.ts'
 import { connectGroup } from '../../client/index.ts'
+import { until } from '../../launch/until.ts'
 import type { Status } from '../../runtime/control/event-log.ts'
 import { median } from '../figures.ts'
 import { type Line, type Rig, withRig } from './rig.ts'

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { answerOf, type NodeProcess, Timeout } from '../../launch/processes.ts'
+import { until } from '../../launch/until.ts'
 import type { Status } from '../../runtime/control/event-log.ts'
-import { sleep } from '../../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Deployment, prepareDeployment } from './deployment.ts'
 
@@ -29,20 +29,21 @@ export async function demonstrate(folder: string, report: (text: string) => void
   const name = (id: NodeId) => names.get(id) ?? String(id)
 
   /** Polls the first node that answers until the condition holds, and returns the status and the time taken. */
-  async function until(what: string, holds: (now: ResourcesStatus) => boolean, polled = nodes): Promise<Observation> {
+  async function observe(what: string, holds: (now: ResourcesStatus) => boolean, polled = nodes): Promise<Observation> {
     const began = performance.now()
-    for (;;) {
-      const now = await resourcesOf(polled)
-      const seconds = (performance.now() - began) / 1000
-      if (now && holds(now)) return { now, took: `${seconds.toFixed(1)} s` }
-      if (seconds * 1000 > stepTimeoutMs) throw new Timeout(`${what}: not within ${stepTimeoutMs / 1000} s`)
-      await sleep(100)
-    }
+    const now = await until(
+      () => resourcesOf(polled),
+      stepTimeoutMs,
+      100,
+      seen => seen !== undefined && holds(seen),
+    )
+    if (!now || !holds(now)) throw new Timeout(`${what}: not within ${stepTimeoutMs / 1000} s`)
+    return { now, took: `${((performance.now() - began) / 1000).toFixed(1)} s` }
   }
 
   try {
     await Promise.all(processes.map(one => one.start()))
-    const start = await until(
+    const start = await observe(
       'the resources start',
       now => nodeOf(now, 'web') !== undefined && now.settled && hasOnline(now, 3),
     )
@@ -53,7 +54,7 @@ export async function demonstrate(folder: string, report: (text: string) => void
 
     const victim = nodes.find(({ id }) => name(id) === first) as NodeProcess
     await victim.kill()
-    const moved = await until('web moves', now => ![undefined, first].includes(nodeOf(now, 'web')) && now.settled)
+    const moved = await observe('web moves', now => ![undefined, first].includes(nodeOf(now, 'web')) && now.settled)
     const second = nodeOf(moved.now, 'web') as string
     report(`${first} is killed: the others fence it, and ${moved.took} later web runs on ${second}`)
     const orphans = satellites.filter(({ id }) => parents[id] === victim.id)
@@ -62,13 +63,13 @@ export async function demonstrate(folder: string, report: (text: string) => void
       report(orphans.map(({ id }) => `its satellite ${id} fails over to parent ${name(now[id] as NodeId)}`).join(', '))
     }
     await victim.start()
-    await until('the node rejoins', now => hasOnline(now, 3) && now.settled)
+    await observe('the node rejoins', now => hasOnline(now, 3) && now.settled)
     report(`${first} restarts and rejoins`)
 
     const lost = nodes.find(({ id }) => name(id) === second) as NodeProcess
     await split(nodes, lost)
     const rest = nodes.filter(node => node !== lost)
-    const taken = await until(
+    const taken = await observe(
       'web moves again',
       now => ![undefined, second].includes(nodeOf(now, 'web')) && now.settled,
       rest,
@@ -76,19 +77,19 @@ export async function demonstrate(folder: string, report: (text: string) => void
     report(
       `${second} is partitioned and loses quorum. The others fence it, and ${taken.took} later web runs on ${nodeOf(taken.now, 'web')}`,
     )
-    for (const deadline = performance.now() + rebootLimit; !rebooted.has(lost.id); await sleep(100))
-      if (performance.now() > deadline) throw new Timeout(`${second} did not restart within ${rebootLimit / 1000} s`)
+    if (!(await until(() => rebooted.has(lost.id), rebootLimit, 100)))
+      throw new Timeout(`${second} did not restart within ${rebootLimit / 1000} s`)
     await Promise.all(nodes.map(node => answerOf(node, { do: 'heal' })))
-    await until('the partition heals', now => hasOnline(now, 3) && now.settled)
+    await observe('the partition heals', now => hasOnline(now, 3) && now.settled)
     report(`the partition heals, and ${second} rejoins`)
 
     await grant(booth[0] as NodeProcess)
-    const here = await until('shop starts', now => nodeOf(now, 'shop') !== undefined && now.settled)
+    const here = await observe('shop starts', now => nodeOf(now, 'shop') !== undefined && now.settled)
     report(`the ticket is granted to this site: shop runs on ${nodeOf(here.now, 'shop')}`)
     await answerOf(booth[0] as NodeProcess, { do: 'ticket-revoke', ticket: 'shop' })
-    await until('shop stops', now => nodeOf(now, 'shop') === undefined && now.settled)
+    await observe('shop stops', now => nodeOf(now, 'shop') === undefined && now.settled)
     await grant(booth[1] as NodeProcess)
-    const there = await until('shop starts at the other site', now => nodeOf(now, 'shop') !== undefined, [other])
+    const there = await observe('shop starts at the other site', now => nodeOf(now, 'shop') !== undefined, [other])
     report(`the ticket moves to the other site: shop has stopped here, and runs on ${nodeOf(there.now, 'shop')}`)
   } catch (error) {
     wrong.push((error as Error).message)
@@ -122,14 +123,13 @@ async function resourcesOf(nodes: readonly NodeProcess[]): Promise<ResourcesStat
 
 /** Waits until every satellite has a parent, and returns the parents by satellite. */
 async function parentsOf(nodes: readonly NodeProcess[], count: number): Promise<Readonly<Record<string, NodeId>>> {
-  const until = performance.now() + stepTimeoutMs
-  while (performance.now() < until) {
+  const parents = async (): Promise<[string, NodeId][]> => {
     const node = nodes.find(one => one.up())
     const status = (await node?.ask({ do: 'status' }).catch(() => undefined)) as unknown as Status | undefined
-    const parents = Object.entries(status?.satellites ?? {}).filter((one): one is [string, NodeId] => one[1] !== null)
-    if (parents.length === count) return Object.fromEntries(parents)
-    await sleep(100)
+    return Object.entries(status?.satellites ?? {}).filter((one): one is [string, NodeId] => one[1] !== null)
   }
+  const found = await until(parents, stepTimeoutMs, 100, all => all.length === count)
+  if (found.length === count) return Object.fromEntries(found)
   throw new Timeout(`a satellite found no parent within ${stepTimeoutMs / 1000} s`)
 }
 
@@ -143,12 +143,11 @@ async function split(nodes: readonly NodeProcess[], lost: NodeProcess): Promise<
 
 /** Retries until the ticket is granted, since the members may not have connected yet. */
 async function grant(member: NodeProcess): Promise<void> {
-  const until = performance.now() + stepTimeoutMs
-  while (performance.now() < until) {
+  const granted = async (): Promise<boolean> => {
     const answer = (await member.ask({ do: 'ticket-grant', ticket: 'shop' }).catch(() => undefined)) as unknown
     const result = (answer as { readonly result?: string } | undefined)?.result
-    if (result === 'Success' || result === 'Overgrant') return
-    await sleep(300)
+    return result === 'Success' || result === 'Overgrant'
   }
-  throw new Timeout(`the ticket was not granted within ${stepTimeoutMs / 1000} s`)
+  if (!(await until(granted, stepTimeoutMs, 300)))
+    throw new Timeout(`the ticket was not granted within ${stepTimeoutMs / 1000} s`)
 }
