@@ -2,6 +2,7 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { type Settings, section } from '../../src/formats/print-conf.ts'
 import { ask, controlPath } from '../../src/runtime/control/control.ts'
 import type { QuorumAnswer } from '../../src/runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
@@ -87,6 +88,12 @@ const errorPattern = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|al
 const harmlessPattern = /sched|memlock|watchdog/i
 
 const deviceProgram = fileURLToPath(new URL('../../../conformance/examples/clients/device-client.py', import.meta.url))
+
+/** The sections of corosync.conf that a `RealMember` needs: no real-time priority, and a log file where `log` reads it. */
+export function memberSections(logging: Settings): string[] {
+  const toFile = { to_stderr: 'no', to_syslog: 'no', to_logfile: 'yes', logfile: '/var/log/corosync/corosync.log' }
+  return [section('system', { sched_rr: 'no' }), section('logging', { ...toFile, ...logging })]
+}
 
 /** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
 export class RealMember extends Process implements Member {

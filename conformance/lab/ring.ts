@@ -5,9 +5,17 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Model } from '../../src/formats/knet/compression.ts'
 import type { Crypto } from '../../src/formats/knet/crypto.ts'
+import { confText } from '../../src/formats/print-conf.ts'
 import { until } from '../../src/launch/until.ts'
 import { sleep } from '../../src/runtime/host/timer.ts'
-import { type Member, MusterMember, type MusterOptions, type QuorumView, RealMember } from './members.ts'
+import {
+  type Member,
+  MusterMember,
+  type MusterOptions,
+  memberSections,
+  type QuorumView,
+  RealMember,
+} from './members.ts'
 import { Network } from './network.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
@@ -84,7 +92,7 @@ export class Ring {
     this.#keyfile = path.join(folder, 'authkey')
     this.#knet = knet
     if (knet) this.#newKey()
-    this.#confOf = one => confOf(all, this.#network, transportOf(this.#knet, this.#keyfile), { token, debug, ...one })
+    this.#confOf = one => confOf(all, this.#network, this.#keyfile, { token, debug, ...one, knet: this.#knet })
     this.configure(setup)
     writeFileSync(path.join(folder, 'resolv'), '')
     const hosts = all.map(node => `${this.#network.address(node)} n${node}\n`)
@@ -242,53 +250,34 @@ function text({ ring, quorate, expected, total, quorum }: QuorumView): string {
   return `ring ${ring}, ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} votes, quorum ${quorum}`
 }
 
-/** Lines for the section `totem`. */
-function transportOf(knet: KnetSetup | undefined, keyfile: string): string[] {
-  const { cipher, hash } = knet ?? plain
-  return [
-    `transport: ${knet ? 'knet' : 'udpu'}`,
-    `crypto_cipher: ${cipher}`,
-    `crypto_hash: ${hash}`,
-    ...(knet ? [`keyfile: ${keyfile}`] : []),
-    ...(knet?.mode ? [`link_mode: ${knet.mode}`] : []),
-    ...(knet?.compression ? [`knet_compression_model: ${knet.compression}`] : []),
-  ]
-}
-
 function confOf(
-  nodes: readonly number[],
+  ids: readonly number[],
   network: Network,
-  transport: readonly string[],
-  { token, debug, quorum = [], votes }: RingOptions & { readonly token: number },
+  keyfile: string,
+  { knet, token, debug, quorum = [], votes }: RingOptions,
 ): string {
-  const list = nodes.map(node => {
-    const own = votes?.get(node)
-    const weight = own === undefined ? '' : `    quorum_votes: ${own}\n`
-    const addresses = network.links.map(link => `    ring${link}_addr: ${network.address(node, link)}\n`)
-    return `  node {\n${addresses.join('')}    name: n${node}\n    nodeid: ${node}\n${weight}  }\n`
+  const { cipher, hash } = knet ?? plain
+  const totem = {
+    cluster_name: 'muster',
+    transport: knet ? 'knet' : 'udpu',
+    crypto_cipher: cipher,
+    crypto_hash: hash,
+    keyfile: knet && keyfile,
+    link_mode: knet?.mode,
+    knet_compression_model: knet?.compression,
+    token,
+    token_coefficient: 0,
+  }
+  const nodes = ids.map(id => ({
+    ...Object.fromEntries(network.links.map(link => [`ring${link}_addr`, network.address(id, link)])),
+    name: `n${id}`,
+    nodeid: id,
+    quorum_votes: votes?.get(id),
+  }))
+  return confText({
+    totem,
+    nodes,
+    inQuorum: quorum,
+    more: memberSections({ debug: debug ? 'on' : 'off', timestamp: 'hires' }),
   })
-  return `totem {
-  version: 2
-  cluster_name: muster
-  ${transport.join('\n  ')}
-  token: ${token}
-  token_coefficient: 0
-}
-nodelist {
-${list.join('')}}
-quorum {
-  provider: corosync_votequorum
-${quorum.map(line => `  ${line}\n`).join('')}}
-system {
-  sched_rr: no
-}
-logging {
-  to_stderr: no
-  to_syslog: no
-  to_logfile: yes
-  logfile: /var/log/corosync/corosync.log
-  debug: ${debug ? 'on' : 'off'}
-  timestamp: hires
-}
-`
 }

@@ -2,21 +2,14 @@ import type { Named } from '../core/machine.ts'
 import type { Node } from '../core/stack.ts'
 import { rec } from '../core/value.ts'
 import { readCorosyncConf } from '../formats/corosync-conf.ts'
+import { confText } from '../formats/print-conf.ts'
 import { configureFromConf } from '../runtime/control/configure.ts'
 import { evsCodec } from '../runtime/ring/codec.ts'
 import { createSim, type Sim, type SimOptions } from '../simulate/sim.ts'
 import { corosyncStack } from '../specs/stacks.ts'
 
-const conf = `totem {
-  version: 2
-  transport: udpu
-}
-quorum {
-  provider: corosync_votequorum
-}
-nodelist {
-${[1, 2, 3].map(id => `  node {\n    ring0_addr: 127.0.0.${id}\n    nodeid: ${id}\n  }\n`).join('')}}
-`
+const nodelist = [1, 2, 3].map(id => ({ ring0_addr: `127.0.0.${id}`, nodeid: id }))
+const conf = confText({ totem: { transport: 'udpu' }, nodes: nodelist })
 
 /** The signal with which a client multicasts a message of this size. */
 export function benchMessage(bytes: number): Named {

@@ -1,6 +1,7 @@
 import type { Adopted } from '../../gen/satellite/satellite.ts'
 import type { Regular } from '../../gen/types.ts'
 import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts'
+import { confText } from '../formats/print-conf.ts'
 import { runSchedule } from '../simulate/cluster/run.ts'
 import type { Fault } from '../simulate/cluster/schedule.ts'
 import type { Setup } from '../simulate/cluster/setup.ts'
@@ -68,9 +69,8 @@ function follow({ clock, observers, machines }: World, stages: Stage[]): void {
 }
 
 function setupOf(count: number): Setup {
-  const node = (n: number): string => `node {\nname: a${n}\nnodeid: ${n}\nring0_addr: 10.0.0.${n}\n}\n`
-  const nodes = Array.from({ length: parents }, (_, i) => node(i + 1)).join('')
-  const text = `totem {\nversion: 2\n}\nnodelist {\n${nodes}}\nquorum {\nprovider: corosync_votequorum\n}\n`
+  const ids = Array.from({ length: parents }, (_, i) => i + 1)
+  const text = confText({ nodes: ids.map(id => ({ name: `a${id}`, nodeid: id, ring0_addr: `10.0.0.${id}` })) })
   const conf = readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
   const cib = `<cib><configuration><crm_config><cluster_property_set id="o">
     <nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config></configuration></cib>`

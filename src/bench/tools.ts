@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { cibOf, primitive } from '../../conformance/suites/services/cib.ts'
+import { confText } from '../formats/print-conf.ts'
 import { ask, controlPath } from '../runtime/control/control.ts'
 import { packageRoot } from '../specs/load.ts'
 import { median } from './figures.ts'
 
-const conf = `totem {\nversion: 2\ntransport: udpu\n}\nquorum {\nprovider: corosync_votequorum\n}
-nodelist {\nnode {\nname: op1\nnodeid: 1\nring0_addr: 127.77.0.1\n}\n}\n`
+const conf = confText({ totem: { transport: 'udpu' }, nodes: [{ name: 'op1', nodeid: 1, ring0_addr: '127.77.0.1' }] })
 
 /** `N` is replaced by the number of the round, so that each update changes a value. */
 const calls = [

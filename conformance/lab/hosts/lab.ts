@@ -4,6 +4,7 @@ import { appendFileSync, cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { type ConfParts, confText, type Settings, section } from '../../../src/formats/print-conf.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { addressOf, Bridge } from './bridge.ts'
 import { Host, localFolders } from './host.ts'
@@ -111,18 +112,24 @@ function removeNamespacesAtExit(): void {
   process.once('SIGTERM', () => process.exit(143))
 }
 
-export function corosyncConf(hosts: readonly Host[]): string {
-  const section = (name: string, ...lines: readonly string[]): string => `${name} {\n${lines.join('\n')}\n}\n`
-  const token = `token: ${process.env.MUSTER_TOKEN ?? 3000}`
-  const nodes = hosts.map(({ id, name }) =>
-    section('node', `name: ${name}`, `nodeid: ${id}`, `ring0_addr: ${addressOf(id)}`),
-  )
-  return [
-    section('totem', 'version: 2', 'cluster_name: lab', token, 'crypto_cipher: aes256', 'crypto_hash: sha256'),
-    section('system', 'sched_rr: no', 'move_to_root_cgroup: no'),
-    section('logging', 'to_stderr: yes', 'to_syslog: no'),
-    section('resources', 'watchdog_device: off'),
-    section('quorum', 'provider: corosync_votequorum', `two_node: ${Number(hosts.length === 2)}`),
-    section('nodelist', ...nodes),
-  ].join('')
+export function corosyncConf(
+  hosts: readonly Host[],
+  logging: Settings = { to_stderr: 'yes', to_syslog: 'no' },
+): string {
+  const totem = { crypto_cipher: 'aes256', crypto_hash: 'sha256' }
+  const nodes = hosts.map(({ id, name }) => ({ name, nodeid: id, ring0_addr: addressOf(id) }))
+  return labConf({ totem, quorum: { two_node: Number(hosts.length === 2) }, nodes }, logging)
+}
+
+/** Adds the settings that corosync needs on a host, which has no real-time priority, cgroup or watchdog. */
+export function labConf(parts: ConfParts, logging: Settings): string {
+  return confText({
+    ...parts,
+    totem: { cluster_name: 'lab', token: process.env.MUSTER_TOKEN ?? 3000, ...parts.totem },
+    more: [
+      section('system', { sched_rr: 'no', move_to_root_cgroup: 'no' }),
+      section('logging', logging),
+      section('resources', { watchdog_device: 'off' }),
+    ],
+  })
 }

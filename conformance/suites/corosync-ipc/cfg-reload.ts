@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
+import { section } from '../../../src/formats/print-conf.ts'
 import type { Host } from '../../lab/hosts/host.ts'
-import { type Conf, confOf, section } from './conf.ts'
+import { type Conf, confOf } from './conf.ts'
 import type { Ring } from './ring.ts'
 import type { Open, Scenario } from './scenario.ts'
 

@@ -1,8 +1,9 @@
 import { writeFileSync } from 'node:fs'
+import { section } from '../../../src/formats/print-conf.ts'
 import { addressOf } from '../../lab/hosts/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { Twins } from './compare.ts'
-import { type Conf, confOf, section } from './conf.ts'
+import { type Conf, confOf } from './conf.ts'
 import type { Ring } from './ring.ts'
 import type { Open, Scenario } from './scenario.ts'
 

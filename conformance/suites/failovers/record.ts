@@ -12,7 +12,7 @@ import { collect } from './reports.ts'
 /** Seconds without each resource, as the observer outside the cluster saw them. */
 export type Observed = Readonly<Record<string, number | undefined>>
 
-const logging = 'to_syslog: yes\nto_logfile: yes\nlogfile: /var/log/corosync/corosync.log\ntimestamp: on'
+const logging = { to_syslog: 'yes', to_logfile: 'yes', logfile: '/var/log/corosync/corosync.log', timestamp: 'on' }
 
 /**
  * Injects a fault into a new cluster in FOLDER/lab, and saves what an operator would have: FOLDER/HOST/ with the system log and the
@@ -22,7 +22,7 @@ export async function record(fault: string, stack: Stack, folder: string): Promi
   const lab = new Lab(path.join(folder, 'lab'), 3)
   const since = new Date(Date.now() - 60_000)
   try {
-    lab.write('etc/corosync.conf', corosyncConf(lab.hosts).replace('to_stderr: yes\nto_syslog: no', logging))
+    lab.write('etc/corosync.conf', corosyncConf(lab.hosts, logging))
     const c = new Cluster(lab, withSyslog(stack))
     await c.up(configuration())
     await c.active('db', c.last)

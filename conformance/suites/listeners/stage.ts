@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { confText, section } from '../../../src/formats/print-conf.ts'
 import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import { makeTrialCertificates } from '../../../src/runtime/ring/tls/trial-certificates.ts'
@@ -147,11 +148,13 @@ function cib(): string {
 
 function corosyncConf(key: string): string {
   const token = Number(process.env.MUSTER_TOKEN ?? 3000)
-  const listed = nodes.map(id => `node {\nnodeid: ${id}\nname: n${id}\nring0_addr: 127.0.1.${id}\n}\n`)
-  return `totem {\nversion: 2\ntransport: udpu\ntoken: ${token}\ntoken_coefficient: 0
-crypto_cipher: aes256\ncrypto_hash: sha256\nkeyfile: ${key}\n}
-quorum {\nprovider: corosync_votequorum\n}\nnodelist {\n${listed.join('')}}
-satellites {\nport: ${ports.satellite}\nsatellite {\nnodeid: ${satellite.id}\naddr: ${satellite.address}\nparents: 1\n}\n}\n`
+  const crypto = { crypto_cipher: 'aes256', crypto_hash: 'sha256', keyfile: key }
+  const listed = section('satellite', { nodeid: satellite.id, addr: satellite.address, parents: 1 })
+  return confText({
+    totem: { transport: 'udpu', token, token_coefficient: 0, ...crypto },
+    more: [section('satellites', { port: ports.satellite }, listed)],
+    nodes: nodes.map(id => ({ nodeid: id, name: `n${id}`, ring0_addr: `127.0.1.${id}` })),
+  })
 }
 
 function boothConf(key: string): string {

@@ -2,9 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
+import { confText } from '../../../src/formats/print-conf.ts'
 import { until } from '../../../src/launch/until.ts'
 import { sleep } from '../../../src/runtime/host/timer.ts'
-import { RealMember } from '../../lab/members.ts'
+import { memberSections, RealMember } from '../../lab/members.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { Network } from '../../lab/network.ts'
 import { quorumCluster } from '../quorum/cluster.ts'
@@ -52,18 +53,17 @@ function confOf(
   { nodes, quorum, votes = [], totem = ['token: 300', 'token_coefficient: 0'] }: Case,
   address: string,
 ): string {
-  const list = Array.from({ length: nodes }, (_, i) => {
-    const id = i + 1
-    const own = votes[i] === undefined ? '' : `    quorum_votes: ${votes[i]}\n`
-    return `  node {\n    ring0_addr: ${id === 2 ? address : `10.99.${id}.2`}\n    nodeid: ${id}\n${own}  }\n`
+  return confText({
+    totem: { transport: 'udpu' },
+    inTotem: [...totem, 'crypto_cipher: none', 'crypto_hash: none'],
+    more: memberSections({ debug: 'on' }),
+    inQuorum: quorum,
+    nodes: Array.from({ length: nodes }, (_, i) => ({
+      ring0_addr: i === 1 ? address : `10.99.${i + 1}.2`,
+      nodeid: i + 1,
+      quorum_votes: votes[i],
+    })),
   })
-  return [
-    `totem {\n  version: 2\n  transport: udpu\n  ${totem.join('\n  ')}\n  crypto_cipher: none\n  crypto_hash: none\n}\n`,
-    `nodelist {\n${list.join('')}}\n`,
-    `quorum {\n  provider: corosync_votequorum\n${quorum.map(line => `  ${line}\n`).join('')}}\n`,
-    'system {\n  sched_rr: no\n}\n',
-    'logging {\n  to_stderr: no\n  to_syslog: no\n  to_logfile: yes\n  logfile: /var/log/corosync/corosync.log\n  debug: on\n}\n',
-  ].join('')
 }
 
 /** Pairs corosync's option names with the fields of Muster's parser. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { printCorosyncConf } from '../../../src/formats/print-conf.ts'
+import { confText, printCorosyncConf } from '../../../src/formats/print-conf.ts'
 import { onLoopback } from '../../../src/launch/cluster.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { until } from '../../../src/launch/until.ts'
@@ -120,10 +120,10 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
 }
 
 async function corosyncConf(net: number): Promise<CorosyncConf> {
-  const node = (name: string, i: number) =>
-    `node {\nnodeid: ${i + 1}\nname: ${name}\nring0_addr: 127.95.${net}.${i + 1}\n}`
-  const text = `totem {\nversion: 2\ntransport: udpu\ntoken: ${Number(process.env.MUSTER_TOKEN ?? 2000)}\ntoken_coefficient: 0\n}
-nodelist {\n${all.map(node).join('\n')}\n}\nquorum {\nprovider: corosync_votequorum\n}\n`
+  const text = confText({
+    totem: { transport: 'udpu', token: Number(process.env.MUSTER_TOKEN ?? 2000), token_coefficient: 0 },
+    nodes: all.map((name, i) => ({ nodeid: i + 1, name, ring0_addr: `127.95.${net}.${i + 1}` })),
+  })
   const { conf } = readCorosyncConf(text, 'corosync.conf')
   if (!conf) throw new Error('the configuration has errors')
   return onLoopback(conf)

@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto'
+import { confText, section } from '../../../src/formats/print-conf.ts'
 
 /** A cluster on loopback. */
 export interface FleetConf {
@@ -22,30 +23,32 @@ export function anyNetwork(): string {
 }
 
 /** With `wait_for_all`, so that adoption begins on the ring of all nodes. */
-export function confText(
+export function fleetConfText(
   { ring, satellites, token, capacities = {} }: FleetConf,
   network: string,
   key: string,
 ): string {
-  const section = (name: string, ...lines: readonly string[]) => `${name} {\n${lines.join('\n')}\n}`
-  const node = (id: number) => {
-    const capacity = id in capacities ? [`satellite_capacity: ${capacities[id]}`] : []
-    return section('node', `nodeid: ${id}`, `name: op${id}`, `ring0_addr: ${network}.0.${id}`, ...capacity)
-  }
-  const satellite = (id: number) =>
-    section('satellite', `nodeid: ${id}`, `name: sat${id}`, `addr: ${satelliteAddress(network, id)}`)
-  const totem = [
-    ...['version: 2', `transport: ${process.env.MUSTER_TRANSPORT === 'knet' ? 'knet' : 'udpu'}`],
-    ...['crypto_cipher: none', 'crypto_hash: none', section('interface', 'mcastport: 5494')],
-    ...(token === undefined ? [] : [`token: ${token}`, 'token_coefficient: 0']),
-  ]
-  return [
-    section('totem', ...totem),
-    section('nodelist', ...ring.map(node)),
-    section('quorum', 'provider: corosync_votequorum', 'wait_for_all: 1'),
-    section('satellites', `keyfile: ${key}`, `port: ${satellitePort}`, ...satellites.map(satellite)),
-    '',
-  ].join('\n')
+  const transport = process.env.MUSTER_TRANSPORT === 'knet' ? 'knet' : 'udpu'
+  const listed = satellites.map(id =>
+    section('satellite', { nodeid: id, name: `sat${id}`, addr: satelliteAddress(network, id) }),
+  )
+  return confText({
+    totem: {
+      transport,
+      crypto_cipher: 'none',
+      crypto_hash: 'none',
+      ...(token !== undefined && { token, token_coefficient: 0 }),
+    },
+    inTotem: [section('interface', { mcastport: 5494 })],
+    more: [section('satellites', { keyfile: key, port: satellitePort }, ...listed)],
+    quorum: { wait_for_all: 1 },
+    nodes: ring.map(id => ({
+      nodeid: id,
+      name: `op${id}`,
+      ring0_addr: `${network}.0.${id}`,
+      satellite_capacity: capacities[id],
+    })),
+  })
 }
 
 export const satellitePort = 5495

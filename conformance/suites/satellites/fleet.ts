@@ -4,7 +4,7 @@ import path from 'node:path'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { controlPath } from '../../../src/runtime/control/control.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { anyNetwork, confText, type FleetConf } from './conf.ts'
+import { anyNetwork, type FleetConf, fleetConfText } from './conf.ts'
 
 /** The files and ring nodes of a cluster with satellites. Nothing is started yet. */
 export interface Fleet {
@@ -37,7 +37,7 @@ export const muster = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
 export function createFleet(options: FleetOptions): Fleet {
   const { folder, ring, traces, cli = muster, more = [] } = options
   const [config, key, network] = [path.join(folder, 'corosync.conf'), path.join(folder, 'key'), anyNetwork()]
-  const rewrite = (conf: FleetConf) => writeFileSync(config, confText(conf, network, key))
+  const rewrite = (conf: FleetConf) => writeFileSync(config, fleetConfText(conf, network, key))
   const folderOf = (node: number) => path.join(folder, String(node))
   const rings = new Map<string, { readonly members: number; readonly at: number }>()
   const adopted = new Map<number, { readonly parent: number; readonly at: number }>()
