@@ -1,14 +1,16 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Settings, section } from '../../src/formats/print-conf.ts'
+import { Daemon, daemonArgs } from '../../src/launch/daemon.ts'
 import { ask, controlPath } from '../../src/runtime/control/control.ts'
 import type { QuorumAnswer } from '../../src/runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
+import { mainProgram } from '../../src/runtime/resources/agents/shipped.ts'
 import type { Json } from '../../src/trace/values.ts'
 import { controlSocketClient, libcpgClient, type RecordingClient } from './group-clients.ts'
-import { nsenterArgs } from './namespaces.ts'
+import { inNamespace, nsenterArgs } from './namespaces.ts'
 import type { Network } from './network.ts'
 
 /** A node's view of membership and quorum, with the fields of corosync-quorumtool. */
@@ -30,14 +32,10 @@ export interface Link {
 }
 
 /** A ring node that can be started, stopped and queried. Its state on disk survives restarts. */
-export interface Member {
+export interface Member extends Daemon {
   readonly node: number
   readonly real: boolean
   readonly start: () => void
-  readonly signal: (name: NodeJS.Signals) => void
-  readonly up: () => boolean
-  /** Resolves when the process is gone. */
-  readonly gone: () => Promise<void>
   /** Queries the node's view; `undefined` if it does not answer. */
   readonly see: () => Promise<QuorumView | undefined>
   /** Empty if the node does not answer. */
@@ -57,35 +55,11 @@ export interface Member {
   readonly complaints: () => readonly string[]
 }
 
-abstract class Process {
-  protected child: ChildProcess | undefined
-  #gone: Promise<void> = Promise.resolve()
-
-  /** The process id of the daemon, or 0 before its first start. */
-  pid(): number {
-    return this.child?.pid ?? 0
-  }
-  up(): boolean {
-    return this.child !== undefined && this.child.exitCode === null && this.child.signalCode === null
-  }
-  gone(): Promise<void> {
-    return this.#gone
-  }
-  signal(name: NodeJS.Signals): void {
-    this.child?.kill(name)
-  }
-  protected run(command: string, args: readonly string[], log: string): void {
-    const out = openSync(log, 'a')
-    const child = spawn(command, args, { stdio: ['ignore', out, out], env: { ...process.env, TZ: 'UTC' } })
-    closeSync(out)
-    this.child = child
-    this.#gone = new Promise(resolve => child.once('exit', () => resolve()))
-  }
-}
-
 /** corosync's log lines about invalid input or internal errors, and those that only concern the test machine. */
 const errorPattern = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|alert/i
 const harmlessPattern = /sched|memlock|watchdog/i
+/** The suites read the timestamps of logs as UTC. */
+const utc = { TZ: 'UTC' }
 
 const deviceProgram = fileURLToPath(new URL('../../../conformance/examples/clients/device-client.py', import.meta.url))
 
@@ -96,7 +70,7 @@ export function memberSections(logging: Settings): string[] {
 }
 
 /** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
-export class RealMember extends Process implements Member {
+export class RealMember extends Daemon implements Member {
   readonly real = true
   readonly node: number
   readonly #network: Network
@@ -126,7 +100,7 @@ export class RealMember extends Process implements Member {
       `exec corosync -f -c ${this.#conf}`,
     ]
     const inside = ['unshare', '-m', '--propagation', 'private', 'sh', '-c', mounts.join(' && ')]
-    this.run('ip', ['netns', 'exec', this.#network.of(this.node), ...inside], path.join(this.#folder, 'output'))
+    this.run(inNamespace(this.#network.of(this.node), ...inside), path.join(this.#folder, 'output'), utc)
   }
 
   expect(votes: number): Promise<boolean> {
@@ -143,7 +117,7 @@ export class RealMember extends Process implements Member {
   }
   /** The values below a key, as corosync-cmapctl prints them. */
   values(prefix: string): ReadonlyMap<string, string> {
-    const args = nsenterArgs(this.child?.pid, 'corosync-cmapctl', prefix)
+    const args = nsenterArgs(this.pid(), 'corosync-cmapctl', prefix)
     const text = execFileSync('nsenter', args, { timeout: 10_000, encoding: 'utf8' })
     return new Map(
       [...text.matchAll(/^(\S+) \(\w+\) = (.*)$/gm)].map(([, key = '', value = '']) => [
@@ -153,7 +127,8 @@ export class RealMember extends Process implements Member {
     )
   }
   async linksUp(): Promise<readonly Link[]> {
-    const args = nsenterArgs(this.child?.pid, 'corosync-cfgtool', '-n')
+    if (!this.up()) return []
+    const args = nsenterArgs(this.pid(), 'corosync-cfgtool', '-n')
     const { stdout } = spawnSync('nsenter', args, { timeout: 3000, encoding: 'utf8' })
     return stdout.split(/^nodeid: /m).flatMap(part =>
       [...part.matchAll(/LINK: (\d).* connected/g)].map(([, link]) => ({
@@ -165,7 +140,7 @@ export class RealMember extends Process implements Member {
   /** Runs a tool on this node, and returns whether it succeeded. */
   async #ask(...command: readonly string[]): Promise<boolean> {
     try {
-      execFileSync('nsenter', nsenterArgs(this.child?.pid, ...command), {
+      execFileSync('nsenter', nsenterArgs(this.pid(), ...command), {
         timeout: 5000,
         stdio: 'ignore',
       })
@@ -176,13 +151,13 @@ export class RealMember extends Process implements Member {
   }
   /** corosync's log file, across restarts, with timestamps in UTC. */
   log(): string {
-    return read(path.join(this.#folder, 'log/corosync.log'))
+    return textOf(path.join(this.#folder, 'log/corosync.log'))
   }
 
   async see(): Promise<QuorumView | undefined> {
     if (!this.up()) return undefined
     try {
-      const args = nsenterArgs(this.child?.pid, 'corosync-quorumtool', '-s')
+      const args = nsenterArgs(this.pid(), 'corosync-quorumtool', '-s')
       // Its exit status is that of the quorum.
       const text = execFileSync('nsenter', args, { timeout: 3000, stdio: ['ignore', 'pipe', 'ignore'] }).toString()
       return readQuorumtool(text)
@@ -193,20 +168,17 @@ export class RealMember extends Process implements Member {
   }
 
   async person(group: string): Promise<RecordingClient> {
-    return libcpgClient(this.node, this.child?.pid ?? 0, group)
+    return libcpgClient(this.node, this.pid(), group)
   }
 
   /** Registers a quorum device on this node, which always or never casts its vote. */
-  device(name: string, votes: 'always' | 'never'): ChildProcess {
-    const command = nsenterArgs(this.child?.pid, 'python3', deviceProgram, name, votes)
-    const out = openSync(path.join(this.#folder, 'device'), 'a')
-    const child = spawn('nsenter', command, { stdio: ['ignore', out, out] })
-    closeSync(out)
-    return child
+  device(name: string, votes: 'always' | 'never'): Daemon {
+    const command = nsenterArgs(this.pid(), 'python3', deviceProgram, name, votes)
+    return new Daemon().run(['nsenter', ...command], path.join(this.#folder, 'device'))
   }
 
   complaints(): readonly string[] {
-    return [read(path.join(this.#folder, 'output')), this.log()]
+    return [textOf(path.join(this.#folder, 'output')), this.log()]
       .join('\n')
       .split('\n')
       .filter(line => errorPattern.test(line) && !harmlessPattern.test(line))
@@ -224,22 +196,20 @@ export interface MusterOptions {
 }
 
 /** `muster node` in a network namespace of its own. */
-export class MusterMember extends Process implements Member {
+export class MusterMember extends Daemon implements Member {
   readonly real = false
   readonly node: number
   readonly #network: Network
   readonly #folder: string
   readonly #conf: string
-  readonly #cli: string
   readonly #options: MusterOptions
 
-  constructor(node: number, network: Network, folder: string, conf: string, cli: string, options: MusterOptions) {
+  constructor(node: number, network: Network, folder: string, conf: string, options: MusterOptions) {
     super()
     this.node = node
     this.#network = network
     this.#folder = path.join(folder, `muster${node}`)
     this.#conf = conf
-    this.#cli = cli
     this.#options = options
     mkdirSync(this.#folder, { recursive: true })
   }
@@ -248,21 +218,15 @@ export class MusterMember extends Process implements Member {
     const { node } = this
     const command = [
       process.execPath,
-      this.#cli,
-      'node',
-      '--config',
-      this.#conf,
-      '--id',
-      String(node),
-      '--state',
-      this.#folder,
+      mainProgram,
+      ...daemonArgs('node', this.#conf, node, this.#folder),
       ...(this.#options.likeCorosync ? ['--promises', 'corosync31'] : []),
       ...(this.#options.corosyncIpc ? ['--corosync-ipc'] : []),
       ...(this.#options.recorded ? ['--trace', this.traceFile()] : []),
       ...(this.#options.views === undefined ? [] : ['--views', this.#options.views.group]),
       ...(this.#options.views === undefined ? [] : ['--view-nodes', this.#options.views.nodes.join(',')]),
     ]
-    this.run('ip', ['netns', 'exec', this.#network.of(node), ...command], path.join(this.#folder, 'output'))
+    this.run(inNamespace(this.#network.of(node), ...command), path.join(this.#folder, 'output'), utc)
   }
 
   async see(): Promise<QuorumView | undefined> {
@@ -326,7 +290,7 @@ export class MusterMember extends Process implements Member {
   }
 
   log(): string {
-    return read(path.join(this.#folder, 'output'))
+    return textOf(path.join(this.#folder, 'output'))
   }
 
   complaints(): readonly string[] {
@@ -355,7 +319,8 @@ function readQuorumtool(text: string): QuorumView | undefined {
   }
 }
 
-function read(file: string): string {
+/** The text of a file; empty if it cannot be read. */
+export function textOf(file: string): string {
   try {
     return readFileSync(file, 'utf8')
   } catch {

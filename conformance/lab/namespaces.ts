@@ -1,14 +1,41 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 
-/** Creates a network namespace with only its loopback. Needs root. */
-export function addNamespace(name: string): void {
+const open = new Set<string>()
+let named = 0
+
+/** Returns a name for a namespace that no other lab on this machine uses. */
+export function namespaceName(): string {
+  return `muster-lab-${process.pid}-${named++}`
+}
+
+/** Creates a network namespace with only its loopback, and returns its name. It is removed when this process exits. Needs root. */
+export function addNamespace(name: string = namespaceName()): string {
   ip('netns', 'add', name)
+  if (!process.listeners('exit').includes(removeAll)) process.once('exit', removeAll)
+  open.add(name)
   ip('-n', name, 'link', 'set', 'lo', 'up')
+  return name
 }
 
 /** Does nothing if there is no such namespace. */
 export function removeNamespace(name: string): void {
+  open.delete(name)
   spawnSync('ip', ['netns', 'del', name])
+}
+
+function removeAll(): void {
+  for (const name of open) removeNamespace(name)
+}
+
+/** Gives an interface an address in a /24 subnet, and brings it up. */
+export function bringUp(namespace: string, device: string, address: string): void {
+  ip('-n', namespace, 'addr', 'add', `${address}/24`, 'dev', device)
+  ip('-n', namespace, 'link', 'set', device, 'up')
+}
+
+/** Prefixes a command so that it runs in a namespace. */
+export function inNamespace(name: string, ...command: readonly string[]): string[] {
+  return ['ip', 'netns', 'exec', name, ...command]
 }
 
 export function ip(...args: readonly string[]): string {
@@ -21,7 +48,7 @@ export function runIn(name: string, ...command: readonly string[]): string {
 }
 
 /** The arguments of nsenter for a command in the network and mount namespaces of a process. */
-export function nsenterArgs(pid: number | undefined, ...command: readonly string[]): string[] {
+export function nsenterArgs(pid: number, ...command: readonly string[]): string[] {
   return ['-t', String(pid), '-n', '-m', ...command]
 }
 
@@ -29,14 +56,11 @@ export function nsenterArgs(pid: number | undefined, ...command: readonly string
 export function missingForNamespaces(...programs: readonly string[]): string | undefined {
   const absent = ['ip', 'iptables', ...programs].find(one => spawnSync('sh', ['-c', `command -v ${one}`]).status !== 0)
   if (absent !== undefined) return `${absent} is not installed`
-  const name = `mst${process.pid}try`
   try {
-    addNamespace(name)
+    removeNamespace(addNamespace())
     return undefined
   } catch {
     return 'creating network namespaces needs root'
-  } finally {
-    removeNamespace(name)
   }
 }
 

@@ -1,26 +1,24 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { addNamespace, ip, removeNamespace, runIn } from './namespaces.ts'
+import { addNamespace, bringUp, ip, removeNamespace, runIn } from './namespaces.ts'
 
 /**
- * One network namespace per node, connected through a router namespace that can drop packets. No packet leaves them. All namespace names
- * begin with `prefix`. Needs root.
+ * One network namespace per node, connected through a router namespace that can drop packets. No packet leaves them. Needs root.
  */
 export class Network {
   /** The link numbers. Each link is a separate IP network through the same router. */
   readonly links: readonly number[]
-  readonly #prefix: string
+  readonly #router: string = addNamespace()
   readonly #nodes: readonly number[]
 
-  constructor(prefix: string, nodes: readonly number[], links = 1) {
+  constructor(nodes: readonly number[], links = 1) {
     this.links = Array.from({ length: links }, (_, link) => link)
-    this.#prefix = prefix
     this.#nodes = nodes
-    this.remove()
-    const router = this.#router
-    addNamespace(router)
-    runIn(router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1')
-    for (const node of nodes) this.#add(node)
+    runIn(this.#router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1')
+    for (const node of nodes) {
+      addNamespace(this.of(node))
+      for (const link of this.links) this.#connect(node, link)
+    }
     for (const chain of ['CUT', 'LOSS']) {
       this.#tables('-N', chain)
       this.#tables('-A', 'FORWARD', '-j', chain)
@@ -29,7 +27,7 @@ export class Network {
 
   /** The namespace of a node. */
   of(node: number): string {
-    return `${this.#prefix}${node}`
+    return `${this.#router}-${node}`
   }
   address(node: number, link = 0): string {
     return `${net(link)}.${node}.2`
@@ -105,23 +103,12 @@ export class Network {
     for (const name of [this.#router, ...this.#nodes.map(node => this.of(node))]) removeNamespace(name)
   }
 
-  get #router(): string {
-    return `${this.#prefix}r`
-  }
-
-  #add(node: number): void {
-    addNamespace(this.of(node))
-    for (const link of this.links) this.#connect(node, link)
-  }
-
   #connect(node: number, link: number): void {
     const [own, card, port, router] = [this.of(node), `eth${link}`, `p${node}l${link}`, this.#router]
     const gateway = `${net(link)}.${node}.1`
     ip('link', 'add', card, 'netns', own, 'type', 'veth', 'peer', 'name', port, 'netns', router)
-    ip('-n', own, 'addr', 'add', `${this.address(node, link)}/24`, 'dev', card)
-    ip('-n', router, 'addr', 'add', `${gateway}/24`, 'dev', port)
-    ip('-n', own, 'link', 'set', card, 'up')
-    ip('-n', router, 'link', 'set', port, 'up')
+    bringUp(own, card, this.address(node, link))
+    bringUp(router, port, gateway)
     ip('-n', own, 'route', 'add', link === 0 ? 'default' : `${net(link)}.0.0/16`, 'via', gateway)
   }
 

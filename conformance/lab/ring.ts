@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { Model } from '../../src/formats/knet/compression.ts'
 import type { Crypto } from '../../src/formats/knet/crypto.ts'
 import { confText } from '../../src/formats/print-conf.ts'
@@ -52,9 +51,6 @@ export function describeTransport(knet: KnetSetup | undefined): string {
     .join(' ')
 }
 
-/** Counts the rings of this process, so that their namespaces get different names. */
-let rings = 0
-
 /** A cluster of corosync and Muster nodes in network namespaces, with fault injection. */
 export class Ring {
   readonly members: ReadonlyMap<number, Member>
@@ -85,7 +81,7 @@ export class Ring {
   ) {
     const all = [...real, ...muster].sort((a, b) => a - b)
     this.#groups = [all]
-    this.#network = new Network(`mst${process.pid}${String.fromCharCode(97 + (rings++ % 26))}`, all, knet?.links)
+    this.#network = new Network(all, knet?.links)
     this.#folder = mkdtempSync(path.join(os.tmpdir(), 'muster-live-'))
     const folder = this.#folder
     this.#conf = path.join(folder, 'corosync.conf')
@@ -97,13 +93,12 @@ export class Ring {
     writeFileSync(path.join(folder, 'resolv'), '')
     const hosts = all.map(node => `${this.#network.address(node)} n${node}\n`)
     writeFileSync(path.join(folder, 'hosts'), ['127.0.0.1 localhost\n', ...hosts].join(''))
-    const cli = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
     const views = group === undefined ? {} : { views: { group, nodes: muster } }
     const members = [
       ...real.map(node => new RealMember(node, this.#network, folder, this.#conf)),
       ...muster.map(
         node =>
-          new MusterMember(node, this.#network, folder, this.#conf, cli, {
+          new MusterMember(node, this.#network, folder, this.#conf, {
             likeCorosync,
             recorded,
             corosyncIpc,
@@ -237,8 +232,7 @@ export class Ring {
   async close(): Promise<void> {
     for (const one of this.members.values()) {
       one.signal('SIGCONT')
-      one.signal('SIGKILL')
-      await one.gone()
+      await one.stop()
     }
     this.#network.remove()
     if (process.env.MUSTER_KEEP === undefined) rmSync(this.#folder, { recursive: true, force: true })

@@ -6,8 +6,9 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { cibOf, primitive } from '../../conformance/suites/services/cib.ts'
 import { confText } from '../formats/print-conf.ts'
+import { daemonArgs } from '../launch/daemon.ts'
 import { ask, controlPath } from '../runtime/control/control.ts'
-import { packageRoot } from '../specs/load.ts'
+import { mainProgram } from '../runtime/resources/agents/shipped.ts'
 import { median } from './figures.ts'
 
 const conf = confText({ totem: { transport: 'udpu' }, nodes: [{ name: 'op1', nodeid: 1, ring0_addr: '127.77.0.1' }] })
@@ -35,8 +36,7 @@ export async function benchTools(line: (what: string, value: string) => void): P
     'empty.js': '',
   }
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text)
-  const main = path.join(packageRoot(), 'dist/src/cli/main.js')
-  const args = [main, 'node', '--config', 'conf', '--id', '1', '--cib', 'cib', '--state', folder]
+  const args = [mainProgram, ...daemonArgs('node', 'conf', 1, folder), '--cib', 'cib']
   const node = spawn(process.execPath, args, { cwd: folder, stdio: 'ignore' })
   const exited = once(node, 'exit')
   try {

@@ -20,7 +20,6 @@ export interface ClusterOptions {
   readonly seed: number
   /** Receives the configuration, the fault script, and a trace and a state folder for each node. */
   readonly folder: string
-  readonly cli: string
   /** Further arguments for each node. */
   readonly more?: readonly string[]
   /** The nodes run the resources of this CIB, and start again when they are fenced. */
@@ -72,7 +71,6 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
     nodeProcess({
       id,
       config,
-      cli: options.cli,
       folder: home(id),
       trace: trace(id),
       log: progress,

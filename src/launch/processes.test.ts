@@ -127,7 +127,6 @@ describe('a cluster of processes', () => {
       acts,
       seed,
       folder: path.join(folder, 'three'),
-      cli,
       progress: line => void said.push(line),
     })
     expect(ran.surprises).toEqual([])

@@ -1,15 +1,17 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import type { NodeId } from '../core/machine.ts'
 import { ask, controlPath, Refusal } from '../runtime/control/control.ts'
+import { mainProgram } from '../runtime/resources/agents/shipped.ts'
 import type { Json } from '../trace/values.ts'
+import { daemonArgs } from './daemon.ts'
 import { until } from './until.ts'
 
 export interface ProcessOptions {
   readonly id: NodeId
   /** The command to run. The default, `node`, is a ring node or a booth member. */
   readonly verb?: 'node' | 'satellite'
-  /** The path of the command line's main file. */
-  readonly cli: string
+  /** Replaces the main file of the command line. */
+  readonly cli?: string
   readonly config: string
   readonly folder: string
   readonly trace?: string
@@ -65,7 +67,7 @@ const defaultStopLimit = 5_000
 const bootTime = 1_000
 
 export function nodeProcess(options: ProcessOptions): NodeProcess {
-  const { id, cli, config, folder, trace, seed, more = [], startLimit = 30_000 } = options
+  const { id, cli = mainProgram, config, folder, trace, seed, more = [], startLimit = 30_000 } = options
   const { stopLimit = defaultStopLimit, rebooted } = options
   const socket = controlPath(folder)
   const surprises: string[] = []
@@ -78,8 +80,8 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
 
   function launch(): ChildProcess {
     expected = false
-    const named = ['--config', config, '--id', id, '--state', folder, '--seed', seed + incarnations++]
-    const args = [options.verb ?? 'node', ...named, ...(trace === undefined ? [] : ['--trace', trace]), ...more]
+    const named = [...daemonArgs(options.verb ?? 'node', config, id, folder), '--seed', seed + incarnations++]
+    const args = [...named, ...(trace === undefined ? [] : ['--trace', trace]), ...more]
     // The IPC channel closes when this process exits, for any reason. The node then exits too.
     const made = spawn(process.execPath, [cli, ...args.map(String)], { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
     let rest = ''

@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
+import type { Bridge } from '../bridge.ts'
+import { command, type Exit } from '../command.ts'
 import { isRunning } from './active.ts'
-import type { Bridge } from './bridge.ts'
-import { command, type Exit } from './command.ts'
 
 /** Pacemaker reboots its machine when it learns that it was fenced, and corosync asks for real-time priority. */
 const confined = ['setpriv', '--bounding-set', '-sys_boot,-sys_time,-sys_module,-sys_nice']

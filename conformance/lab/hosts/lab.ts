@@ -6,14 +6,13 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { type ConfParts, confText, type Settings, section } from '../../../src/formats/print-conf.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { addressOf, Bridge } from './bridge.ts'
+import { addressOf, Bridge } from '../bridge.ts'
 import { Host, localFolders } from './host.ts'
 import type { Sample } from './observer.ts'
 import { PowerSwitch } from './power.ts'
 import { StandInWatchdog } from './watchdog.ts'
 
-const open = new Set<Bridge>()
-let made = 0
+let handlesSignals = false
 
 /** Hosts on a bridge, with a power switch and an observer. Any number of labs can run at once. */
 export class Lab {
@@ -27,14 +26,13 @@ export class Lab {
   readonly #watchdogs: StandInWatchdog[] = []
 
   constructor(folder: string, nodes: number) {
-    if (made === 0) removeNamespacesAtExit()
+    exitOnSignals()
     this.folder = folder
     // Copies, since the lower layer of an overlay must not change while it is mounted.
     for (const name of ['init', 'sbin', 'ocf'])
       cpSync(path.join(packageRoot(), 'conformance/lab/hosts', name), path.join(folder, name), { recursive: true })
     for (const name of localFolders) mkdirSync(path.join(folder, 'mount-points', name), { recursive: true })
-    this.bridge = new Bridge(`muster-lab-${process.pid}-${made++}`)
-    open.add(this.bridge)
+    this.bridge = new Bridge()
     this.hosts = Array.from({ length: nodes }, (_, i) => new Host(i + 1, folder, this.bridge))
     this.power = new PowerSwitch(path.join(folder, 'power'), this.hosts, text => this.log(text))
     this.write(
@@ -83,7 +81,6 @@ export class Lab {
     for (const one of this.#watchdogs) one.close()
     await Promise.all(this.hosts.map(host => host.powerOff()))
     this.bridge.remove()
-    open.delete(this.bridge)
   }
 
   #observe(): ChildProcess {
@@ -103,11 +100,10 @@ export class Lab {
   }
 }
 
-/** Hosts and observers exit with this process, but their named network namespaces have to be removed. */
-function removeNamespacesAtExit(): void {
-  process.once('exit', () => {
-    for (const bridge of open) bridge.remove()
-  })
+/** Hosts and observers end with this process, but its namespaces are removed only if it exits rather than dies of the signal. */
+function exitOnSignals(): void {
+  if (handlesSignals) return
+  handlesSignals = true
   process.once('SIGINT', () => process.exit(130))
   process.once('SIGTERM', () => process.exit(143))
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
-import { command } from './command.ts'
+import { command } from '../command.ts'
 import type { Host } from './host.ts'
 import { firstCib, type Stack, type Status } from './stack.ts'
 

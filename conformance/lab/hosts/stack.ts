@@ -1,4 +1,4 @@
-import type { Exit } from './command.ts'
+import type { Exit } from '../command.ts'
 import type { Host } from './host.ts'
 
 /** A cluster stack, as an operator uses it. Paths are those on the host. */

@@ -1,4 +1,4 @@
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { clone, monitor, primitive, roleMonitors, web } from '../services/cib.ts'
 import type { Scenario } from '../services/scenario.ts'

@@ -1,5 +1,4 @@
-import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { type Configuration, group, monitor, witness } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'
@@ -81,12 +80,6 @@ export class Shell {
   }
 
   #muster(flag: string): Promise<void> {
-    return this.#c.first.shell(
-      '"$@"',
-      process.execPath,
-      path.join(packageRoot(), 'dist/src/cli/main.js'),
-      'tools',
-      flag,
-    )
+    return this.#c.first.shell('"$@"', process.execPath, mainProgram, 'tools', flag)
   }
 }

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { printXml } from '../../../src/formats/cib/print-xml.ts'
 import { type Element, readXml } from '../../../src/formats/cib/xml.ts'
-import { command } from '../../lab/hosts/command.ts'
+import { command } from '../../lab/command.ts'
 import { type Configuration, clone, group, monitor, primitive, roleMonitors, witness } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'
 import { type Compared, compared, type Scenario } from '../services/scenario.ts'

@@ -1,11 +1,11 @@
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { chmodSync, chownSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { Daemon, daemonArgs } from '../../../src/launch/daemon.ts'
 import { ask } from '../../../src/runtime/control/control.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
-import { command, type Exit } from '../../lab/hosts/command.ts'
-import { addNamespace, removeNamespace, runIn } from '../../lab/namespaces.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
+import { command, type Exit } from '../../lab/command.ts'
+import { textOf } from '../../lab/members.ts'
+import { addNamespace, inNamespace, namespaceName, removeNamespace, runIn } from '../../lab/namespaces.ts'
 import { buildShim, crmTicket, handler, steppedClock } from './fixtures.ts'
 import type { Checks } from './scenario.ts'
 
@@ -22,16 +22,14 @@ export type Program = 'boothd' | 'muster'
 
 const nobody = 65_534
 const unprivileged = ['setpriv', '--reuid', String(nobody), '--regid', String(nobody), '--clear-groups']
-let made = 0
 
 /** Two sites and an arbitrator, each boothd or Muster, on the loopback of a namespace. A stand-in for crm_ticket observes them. */
 export class Members {
   readonly folder: string
   readonly conf: string
   readonly #checks: Checks
-  readonly #space = `tk-${process.pid}-${made++}`
-  readonly #cli = [process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js')]
-  readonly #children = new Map<string, ChildProcess>()
+  readonly #space = namespaceName()
+  readonly #children = new Map<string, Daemon>()
 
   /** Runs `play`, and then stops all processes that it has started. */
   static async with<T>(checks: Checks, folder: string, play: (members: Members) => Promise<T>): Promise<T> {
@@ -78,39 +76,33 @@ export class Members {
 
   /** Resolves when the member takes requests. */
   async start(member: string, program: Program, ...flags: readonly string[]): Promise<void> {
-    const id = String(addresses.indexOf(member) + 1)
-    const [node = '', main = ''] = this.#cli
-    const muster = [node, '--require', this.file('clock.cjs'), main, 'node', '--config', this.conf, '--id', id]
+    const muster = daemonArgs('node', this.conf, addresses.indexOf(member) + 1, this.file(member, 'state'))
     const words = {
       boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', this.conf, '-l', this.file(member, 'lock')],
-      muster: [...muster, '--state', this.file(member, 'state'), ...flags],
+      muster: [process.execPath, '--require', this.file('clock.cjs'), mainProgram, ...muster, ...flags],
     }
     const child = this.spawn(member, [...unprivileged, ...words[program]])
     await this.#checks.until(`${program} runs at ${member}`, async () => {
-      if (child.exitCode !== null) throw new Error(`${program} has exited at ${member}:\n${this.log(member)}`)
+      if (!child.up()) throw new Error(`${program} has exited at ${member}:\n${this.log(member)}`)
       if (program === 'muster') return this.ask(member, { do: 'status' }).catch(() => false)
       return (await this.run('ss', '-Hltn', `src ${member}:${port}`)).output !== ''
     })
   }
 
   /** Its output goes to `log(name)`. */
-  spawn(name: string, words: readonly string[]): ChildProcess {
-    const env = { ...process.env, PATH: `${this.folder}:${process.env.PATH}`, MEMBER: this.file(name) }
-    const log = openSync(this.file(`${name}.log`), 'a')
-    const child = spawn('ip', ['netns', 'exec', this.#space, ...words], { env, stdio: ['ignore', log, log] })
-    closeSync(log)
+  spawn(name: string, words: readonly string[]): Daemon {
+    const env = { PATH: `${this.folder}:${process.env.PATH}`, MEMBER: this.file(name) }
+    const child = new Daemon().run(inNamespace(this.#space, ...words), this.file(`${name}.log`), env)
     this.#children.set(name, child)
     return child
   }
 
   async stop(name: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
-    const child = this.#children.get(name)
-    this.#children.delete(name)
-    if (child?.kill(signal)) await once(child, 'exit')
+    await this.#children.get(name)?.stop(signal)
   }
 
-  process(name: string): ChildProcess {
-    return this.#children.get(name) as ChildProcess
+  process(name: string): Daemon {
+    return this.#children.get(name) as Daemon
   }
 
   log(name: string): string {
@@ -122,11 +114,11 @@ export class Members {
   }
 
   run(...words: readonly string[]): Promise<Exit> {
-    return command(['ip', 'netns', 'exec', this.#space, ...words], 1800)
+    return command(inNamespace(this.#space, ...words), 1800)
   }
 
   muster(...words: readonly string[]): Promise<Exit> {
-    return this.run(...this.#cli, ...words)
+    return this.run(process.execPath, mainProgram, ...words)
   }
 
   ask(member: string, request: { readonly do: string; readonly [field: string]: unknown }): Promise<unknown> {
@@ -176,8 +168,4 @@ export class Members {
         ...`-I INPUT -p udp -${one} ${member} ! -${other} ${member} -j DROP`.split(' '),
       )
   }
-}
-
-function textOf(file: string): string {
-  return existsSync(file) ? readFileSync(file, 'utf8') : ''
 }

@@ -1,6 +1,6 @@
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
@@ -8,7 +8,7 @@ import { cibOf, witness } from '../services/cib.ts'
 import { buildShim } from './fixtures.ts'
 import type { Checks, Scenario } from './scenario.ts'
 
-const cli = [process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js')]
+const cli = [process.execPath, mainProgram]
 const conf = '/var/lib/booth.conf'
 const cib = cibOf(0, {
   devices: [],

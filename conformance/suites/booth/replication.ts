@@ -1,8 +1,9 @@
 import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
-import type { Exit } from '../../lab/hosts/command.ts'
+import { addressOf } from '../../lab/bridge.ts'
+import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
@@ -11,7 +12,7 @@ import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { cibOf, group, monitor, primitive, witness } from '../services/cib.ts'
 import type { Checks, Scenario } from './scenario.ts'
 
-const cli = [process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js')]
+const cli = [process.execPath, mainProgram]
 const [nodeState, memberState] = ['/var/lib/muster', '/var/lib/booth']
 const labelled = (id: string, label: string): string => primitive(id, 'ocf:lab:Witness', { label }, [monitor])
 const common = { devices: [], options: { 'stonith-enabled': false } }

@@ -39,7 +39,7 @@ function clockSteps(others: Program, secured: boolean): Scenario['play'] {
     await granted(members, others, one => (secured ? tls(members, `tls/${one}`) : []))
     const step = async (member: string, offset: number, logged: RegExp): Promise<void> => {
       writeFileSync(members.file(member, 'offset'), String(offset))
-      members.process(member).kill('SIGUSR2')
+      members.process(member).signal('SIGUSR2')
       await members.logs(member, logged)
     }
     await members.keeps(a, () => step(a, hour, /the system clock stepped by 3600 s/))
@@ -126,7 +126,7 @@ function mutated(connections: number): Scenario['play'] {
   return playing(async (members, checks) => {
     await granted(members, 'boothd')
     const megabytes = (field: string): number => {
-      const status = readFileSync(`/proc/${members.process(a).pid}/status`, 'utf8')
+      const status = readFileSync(`/proc/${members.process(a).pid()}/status`, 'utf8')
       return Math.round(Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1]) / 1024)
     }
     const before = megabytes('VmRSS')

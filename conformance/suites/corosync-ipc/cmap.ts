@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { section } from '../../../src/formats/print-conf.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { Twins } from './compare.ts'
 import { type Conf, confOf } from './conf.ts'

@@ -1,5 +1,5 @@
 import type { Settings } from '../../../src/formats/print-conf.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import { labConf } from '../../lab/hosts/lab.ts'
 
 /** The settings of corosync.conf that vary between scenarios. */

@@ -1,5 +1,5 @@
 import { section } from '../../../src/formats/print-conf.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { cibOf, power, witness } from '../services/cib.ts'
 import { activeTwice } from '../services/history.ts'

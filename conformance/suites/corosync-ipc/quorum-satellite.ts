@@ -1,5 +1,5 @@
 import { watchQuorum } from '../../../src/client/index.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import { confOf } from './conf.ts'
 import { compiled, hexOf } from './cpg-probe.ts'
 import { installProbe, probe } from './quorum-tools.ts'

@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { incidentOf } from '../../../src/logs/incident/incident.ts'
 import { reportIncident } from '../../../src/logs/incident/report.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { command } from '../../lab/hosts/command.ts'
+import { command } from '../../lab/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { logSourcesIn } from '../posted/log-sources.ts'
@@ -70,8 +71,7 @@ export async function failoversLive(): Promise<SuiteResult> {
 /** Plain logs are explained in this process, which spares loading the specs each time. */
 const explain: Explain = async files => {
   if (files.some(file => path.basename(file).includes('.tar')))
-    return (await command([process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js'), 'conform', ...files]))
-      .output
+    return (await command([process.execPath, mainProgram, 'conform', ...files])).output
   return reportIncident(await incidentOf(await logSourcesIn(files)))
 }
 

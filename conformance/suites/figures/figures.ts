@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
@@ -53,7 +54,7 @@ async function measure(stack: Stack, row: Row, report: Report): Promise<void> {
 /** Muster as installed. MUSTER_NODE_FLAGS go to Node, such as `--cpu-prof`; MUSTER_FLAGS go to the daemon, such as `--trace`. */
 function withoutTrace(): Stack {
   const flags = (name: string): string[] => process.env[name]?.split(' ') ?? []
-  const cli = [process.execPath, ...flags('MUSTER_NODE_FLAGS'), path.join(packageRoot(), 'dist/src/cli/main.js')]
+  const cli = [process.execPath, ...flags('MUSTER_NODE_FLAGS'), mainProgram]
   const files = ['--config', '/etc/corosync/corosync.conf', '--state', '/var/lib/muster', '--cib', firstCib]
   return {
     ...muster('muster', packageRoot()),

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { RealMember, type QuorumView } from '../../lab/members.ts'
+import { type QuorumView, RealMember } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Attempt, votesOf } from '../live/finding.ts'
+import { type Attempt, on, votesOf } from '../live/finding.ts'
 
 /** Three of five nodes boot. With the configured six expected votes they would have no majority, but that setting is ignored. */
 export function expectedVotesIgnored(token: number): Promise<Attempt> {
@@ -57,7 +57,10 @@ export function unreachedDevice(token: number): Promise<Attempt> {
 function withWaitForAll(
   token: number,
   early: readonly number[],
-  play: (ring: Ring, vote: (...nodes: readonly number[]) => Promise<ReadonlyMap<number, QuorumView>>) => Promise<boolean>,
+  play: (
+    ring: Ring,
+    vote: (...nodes: readonly number[]) => Promise<ReadonlyMap<number, QuorumView>>,
+  ) => Promise<boolean>,
 ): Promise<Attempt> {
   const ring = new Ring([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
   return on(ring, early, async () => {
@@ -82,7 +85,8 @@ export function deviceForAbsent(token: number): Promise<Attempt> {
     await pause(500)
     const before = await ring.parted()
     const after = await vote(1, 3, 4)
-    const quorateFlags = (seen: ReadonlyMap<number, QuorumView>) => [1, 3, 4].map(node => seen.get(node)?.quorate === true)
+    const quorateFlags = (seen: ReadonlyMap<number, QuorumView>) =>
+      [1, 3, 4].map(node => seen.get(node)?.quorate === true)
     return !quorateFlags(before).includes(true) && !quorateFlags(after).includes(false)
   })
 }
@@ -152,7 +156,7 @@ export function deviceLost(token: number): Promise<Attempt> {
     const device = first instanceof RealMember ? first.device('Qdevice', 'always') : undefined
     await pause(1000 + token)
     const alone = await ring.parted()
-    device?.kill()
+    device?.signal('SIGTERM')
     await pause(2500)
     const without = await ring.parted()
     ring.of(2).start()
@@ -179,7 +183,7 @@ export function deviceUnreachedTwice(token: number): Promise<Attempt> {
       return ring.parted()
     }
     const loses = async (node: number, device: ReturnType<typeof voting>) => {
-      device?.kill()
+      device?.signal('SIGTERM')
       await pause(300)
       voting(node, 'never')
       return settled()

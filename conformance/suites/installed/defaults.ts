@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import { setOptions } from '../../lab/hosts/installed.ts'
 import { firstCib } from '../../lab/hosts/stack.ts'
 import { web, withWitness } from '../services/cib.ts'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { memoised } from '../../../src/policy/lookup.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { command } from '../../lab/hosts/command.ts'
+import { command } from '../../lab/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 

@@ -1,7 +1,7 @@
 import { chmodSync } from 'node:fs'
 import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import { setOptions } from '../../lab/hosts/installed.ts'
 import { clone, roleMonitors, web, withWitness, witness } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'

@@ -1,13 +1,13 @@
-import { type ChildProcess, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { once } from 'node:events'
-import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { confText, section } from '../../../src/formats/print-conf.ts'
+import { Daemon, daemonArgs } from '../../../src/launch/daemon.ts'
 import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { makeTrialCertificates } from '../../../src/runtime/ring/tls/trial-certificates.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { inNamespace } from '../../lab/namespaces.ts'
 import { filesIn, members, ports, satellite } from './layout.ts'
 
 const resources = 300
@@ -28,7 +28,7 @@ export interface Usage {
 export class Stage {
   readonly #folder: string
   readonly #namespace: string
-  readonly #daemons = new Map<string, ChildProcess>()
+  readonly #daemons = new Map<string, Daemon>()
 
   constructor(folder: string, namespace: string) {
     this.#folder = folder
@@ -87,7 +87,7 @@ export class Stage {
     const sample = (): void => {
       for (const [name, daemon] of this.#daemons) {
         const now = privateMb(daemon)
-        const open = isRunning(daemon) ? readdirSync(`/proc/${daemon.pid}/fd`).length : 0
+        const open = daemon.up() ? readdirSync(`/proc/${daemon.pid()}/fd`).length : 0
         descriptors.set(name, Math.max(descriptors.get(name) ?? 0, open))
         if (!first.has(name)) first.set(name, now)
         growth.set(name, Math.max(growth.get(name) ?? 0, now - (first.get(name) as number)))
@@ -99,17 +99,13 @@ export class Stage {
   }
 
   async stop(): Promise<void> {
-    const running = [...this.#daemons.values()].filter(isRunning)
-    await Promise.all(running.map(one => one.kill('SIGKILL') && once(one, 'exit')))
+    await Promise.all([...this.#daemons.values()].map(one => one.stop()))
   }
 
-  #run(name: string, verb: string, config: string, id: number, ...more: readonly string[]): void {
+  #run(name: string, verb: 'node' | 'satellite', config: string, id: number, ...more: readonly string[]): void {
     const state = filesIn(this.#folder).state(name)
-    const cli = [process.execPath, heapLimit, path.join(packageRoot(), 'dist/src/cli/main.js'), verb]
-    const args = ['netns', 'exec', this.#namespace, ...cli, '--config', config, '--id', String(id), '--state', state]
-    const log = openSync(`${state}.log`, 'w')
-    this.#daemons.set(name, spawn('ip', [...args, ...more], { stdio: ['ignore', log, log] }))
-    closeSync(log)
+    const command = [process.execPath, heapLimit, mainProgram, ...daemonArgs(verb, config, id, state), ...more]
+    this.#daemons.set(name, new Daemon().run(inNamespace(this.#namespace, ...command), `${state}.log`))
   }
 
   async #ask<T>(name: string, request: { readonly do: string; readonly [field: string]: unknown }): Promise<T> {
@@ -122,14 +118,10 @@ export class Stage {
   }
 }
 
-function privateMb(daemon: ChildProcess): number {
-  const status = isRunning(daemon) ? readFileSync(`/proc/${daemon.pid}/status`, 'utf8') : ''
+function privateMb(daemon: Daemon): number {
+  const status = daemon.up() ? readFileSync(`/proc/${daemon.pid()}/status`, 'utf8') : ''
   const kibibytes = [...status.matchAll(/^Rss(?:Anon|File):\s*(\d+)/gm)].reduce((sum, [, one]) => sum + Number(one), 0)
   return (kibibytes * 1024) / 1e6
-}
-
-function isRunning({ exitCode, signalCode }: ChildProcess): boolean {
-  return exitCode === null && signalCode === null
 }
 
 /** No agent runs: the cost of a request depends on the number of resources, not on their state. */

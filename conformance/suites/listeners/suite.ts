@@ -5,7 +5,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { loadLibqb } from '../../../src/runtime/ipc/libqb.ts'
-import { addNamespace, missingForNamespaces, removeNamespace } from '../../lab/namespaces.ts'
+import { addNamespace, missingForNamespaces, namespaceName, removeNamespace } from '../../lab/namespaces.ts'
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { bursts, type Listener, listeners } from './layout.ts'
@@ -43,7 +43,7 @@ export async function listenersLive(): Promise<SuiteResult> {
   // At night a burst outlasts the token timeout, the ticket's lease and the listeners' own timeouts.
   const run = {
     folder,
-    namespace: `mst${process.pid}load`,
+    namespace: namespaceName(),
     burstMs: Number(process.env.MUSTER_BURST ?? (MUSTER_NIGHTLY ? 12_000 : 700)),
     seed: Number(MUSTER_SEED),
   }

@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import type { MusterMember, RealMember } from '../../lab/members.ts'
 import { missingForRing, nsenterArgs } from '../../lab/namespaces.ts'
 import { describeTransport, encrypted, type KnetSetup, plain, Ring } from '../../lab/ring.ts'
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
@@ -83,7 +82,7 @@ async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: C
     for (const node of nodes) ring.of(node).start()
     const differences = await ring.settled()
     if (differences.length > 0) throw new Error(differences.join('; '))
-    const pids = nodes.map(node => (ring.of(node) as RealMember | MusterMember).pid())
+    const pids = nodes.map(node => ring.of(node).pid())
     const probe = compiled('cpg-probe', 'cpg', folder)
     counters.push(...pids.map(pid => startCounter(pid, probe)))
     for (const one of counters) one.send(`members:${nodes.length}`)

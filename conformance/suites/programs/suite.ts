@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { launch } from './processes.ts'
@@ -86,7 +87,7 @@ async function play({ bug, shared, skewed }: Scenario): Promise<string> {
     const traceOf = (node: number) => `${shared ? 'all' : node}.jsonl`
     await runNodes(cwd, traceOf)
     const traces = new Set([1, 2, 3].map(traceOf))
-    const muster = [path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'), 'conform', '--map', 'go/map.json']
+    const muster = [mainProgram, 'conform', '--map', 'go/map.json']
     const env = { ...process.env, NO_COLOR: '1' }
     const { stdout, stderr } = spawnSync(process.execPath, [...muster, ...traces], { cwd, env, encoding: 'utf8' })
     return stdout + stderr

@@ -26,7 +26,7 @@ export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   const missing = missingForRing()
   if (missing !== undefined) return skipped(suite, missing)
   const slots = Array.from({ length: parallelism }, (_, i) => i + 1)
-  const network = new Network(`mso${process.pid}`, slots)
+  const network = new Network(slots)
   const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-options-'))
   const failures: { name: string; lines: string[] }[] = []
   const queue = [...cases]
@@ -110,8 +110,7 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
       ...timers.map(([key]) => `${key} ${values.get(key)}`),
     ].join(', ')
   } finally {
-    member.signal('SIGKILL')
-    await member.gone()
+    await member.stop()
   }
 }
 

@@ -7,7 +7,7 @@ import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
-import { loadSpecs, packageRoot } from '../../../src/specs/load.ts'
+import { loadSpecs } from '../../../src/specs/load.ts'
 import type { Json } from '../../../src/trace/values.ts'
 import { conform } from '../../checker/traces/conform.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
@@ -75,7 +75,6 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
       folder: path.join(folder, `node-${i + 1}`),
       trace: trace(i + 1),
       seed: i + 1,
-      cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
       more: ['--cib', file],
       startLimit: 120_000,
       stopLimit: 30_000,

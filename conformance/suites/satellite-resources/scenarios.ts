@@ -1,4 +1,4 @@
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf } from '../../lab/hosts/lab.ts'
 import { reloadOverSocket } from '../../lab/hosts/muster.ts'

@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process'
 import { until } from '../../../src/launch/until.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import type { SatellitesReport } from '../../../src/runtime/satellites/report.ts'
 import type { FleetConf } from './conf.ts'
 import type { Crowd } from './crowd.ts'
-import { type Fleet, muster } from './fleet.ts'
+import type { Fleet } from './fleet.ts'
 import type { Listener } from './listener.ts'
 
 /** The cluster that the scenarios use in turn: three parents, node 4, which is no parent, and satellites in one group. */
@@ -41,7 +42,7 @@ export function settled({ fleet, crowd, conf }: Pick<Fixture, 'fleet' | 'crowd' 
 /** Runs `muster`, and checks its exit code and its output. */
 export function runs({ expect }: Fixture, words: readonly string[], code: number, pattern: RegExp): Promise<string> {
   return new Promise(resolve =>
-    execFile(process.execPath, [muster, ...words], { timeout: 120_000 }, (error, out, err) => {
+    execFile(process.execPath, [mainProgram, ...words], { timeout: 120_000 }, (error, out, err) => {
       const exit = error?.code ?? 0
       expect(exit === code && pattern.test(out + err), `muster ${words.join(' ')}: exit ${exit}\n${out}${err}`)
       resolve(out)

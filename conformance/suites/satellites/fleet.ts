@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { controlPath } from '../../../src/runtime/control/control.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { anyNetwork, type FleetConf, fleetConfText } from './conf.ts'
 
 /** The files and ring nodes of a cluster with satellites. Nothing is started yet. */
@@ -32,10 +32,8 @@ export interface FleetOptions extends FleetConf {
   readonly log?: (node: number, line: string) => void
 }
 
-export const muster = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
-
 export function createFleet(options: FleetOptions): Fleet {
-  const { folder, ring, traces, cli = muster, more = [] } = options
+  const { folder, ring, traces, cli = mainProgram, more = [] } = options
   const [config, key, network] = [path.join(folder, 'corosync.conf'), path.join(folder, 'key'), anyNetwork()]
   const rewrite = (conf: FleetConf) => writeFileSync(config, fleetConfText(conf, network, key))
   const folderOf = (node: number) => path.join(folder, String(node))

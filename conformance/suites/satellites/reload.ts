@@ -3,9 +3,8 @@ import path from 'node:path'
 import { listNodes, readKeys, shutDown, trackShutdown } from '../../../src/client/index.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { satelliteAddress, satellitePort } from './conf.ts'
-import { muster } from './fleet.ts'
-import { listen } from './listener.ts'
 import { type Fixture, reportOf, runs, waitFor } from './fixture.ts'
+import { listen } from './listener.ts'
 
 const id = 900
 
@@ -16,7 +15,6 @@ export async function comesAndGoes(fixture: Fixture): Promise<void> {
   const satellite = nodeProcess({
     id,
     verb: 'satellite',
-    cli: muster,
     config: fleet.config,
     folder: fleet.folderOf(id),
     seed: 1,

@@ -1,4 +1,4 @@
-import { addressOf } from '../../lab/hosts/bridge.ts'
+import { addressOf } from '../../lab/bridge.ts'
 
 type Pairs = Readonly<Record<string, string | number | boolean>>
 

@@ -18,7 +18,7 @@ import type { ViewStatus } from '../../runtime/groups/view-status.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { printFaults, randomFaults, readFaults, type ScriptedFault } from '../../simulate/fault-script.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
-import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
+import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
 import { viewMembers } from './view-members.ts'
 
@@ -98,13 +98,11 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
     return { kind: 'refused', diagnostics: [], why: `muster cluster: ${directory.wrong}\n` }
   const repeat = repeatCommand(options, seed)
   progress(`reproduce: ${repeat}`)
-  const cli = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const ran = await runProcesses({
     conf,
     acts: planned.acts,
     seed,
     folder: directory,
-    cli,
     progress,
     ...(options.views !== undefined && withViews(options.views, progress)),
     ...(options.cib !== undefined && { cib: options.cib }),

@@ -48,12 +48,11 @@ export async function prepareDeployment(folder: string, rebooted: (id: NodeId) =
   writeFile('key', randomBytes(256).toString('hex'))
   const satellitesFile = writeFile('satellites', `key key\n${list.map((line, i) => `${line}${ports[i]}\n`).join('')}`)
   const booth = writeFile('booth.conf', boothConf(await freePort('127.0.0.31')))
-  const createProcess = (options: Omit<ProcessOptions, 'cli' | 'folder' | 'trace' | 'seed' | 'log'>, name: string) => {
+  const createProcess = (options: Omit<ProcessOptions, 'folder' | 'trace' | 'seed' | 'log'>, name: string) => {
     const home = path.join(folder, name)
     mkdirSync(home, { recursive: true })
     return nodeProcess({
       ...options,
-      cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
       folder: home,
       trace: path.join(folder, `${name}.jsonl`),
       seed: options.id,

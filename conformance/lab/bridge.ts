@@ -1,30 +1,26 @@
-import { addNamespace, ip, removeNamespace, runIn } from '../namespaces.ts'
+import { addNamespace, bringUp, ip, removeNamespace, runIn } from './namespaces.ts'
 
 /**
  * One Ethernet segment with no route out. A floating address needs that: it cannot cross the router of `Network`. Clients
  * run in the bridge's own namespace, so they reach both sides of a partition.
  */
 export class Bridge {
-  readonly namespace: string
+  readonly namespace: string = addNamespace()
   readonly #plugged = new Set<number>()
 
-  constructor(namespace: string) {
-    this.namespace = namespace
-    addNamespace(namespace)
-    ip('-n', namespace, 'link', 'add', 'br0', 'up', 'address', macOf(254), 'type', 'bridge')
-    ip('-n', namespace, 'addr', 'add', `${addressOf(254)}/24`, 'dev', 'br0')
+  constructor() {
+    ip('-n', this.namespace, 'link', 'add', 'br0', 'address', macOf(254), 'type', 'bridge')
+    bringUp(this.namespace, 'br0', addressOf(254))
     this.#nft('add table bridge lab', 'add chain bridge lab cuts { type filter hook forward priority 0; }')
   }
 
   /** Connects a new network namespace for a host, and returns its name. */
   plug(id: number): string {
-    const own = `${this.namespace}-${id}`
-    addNamespace(own)
+    const own = addNamespace(`${this.namespace}-${id}`)
     this.#plugged.add(id)
     const peer = ['peer', 'name', 'eth0', 'address', macOf(id), 'netns', own]
     ip('-n', this.namespace, 'link', 'add', `p${id}`, 'up', 'master', 'br0', 'type', 'veth', ...peer)
-    ip('-n', own, 'addr', 'add', `${addressOf(id)}/24`, 'dev', 'eth0')
-    ip('-n', own, 'link', 'set', 'eth0', 'up')
+    bringUp(own, 'eth0', addressOf(id))
     return own
   }
 
