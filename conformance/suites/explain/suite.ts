@@ -39,10 +39,11 @@ export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const missed = caught.filter(({ after }) => after === undefined)
   const sums = explained.map(({ one }) => totals(one))
   const whole = explained.filter(({ one }) => one.judgement === 'explained').length
+  const played = explained.length + caught.length
   return {
     suite,
-    matched: explained.length - regressed.length - missed.length,
-    played: explained.length,
+    matched: played - regressed.length - missed.length,
+    played,
     looks: sums.reduce((sum, { explained: count }) => sum + count, 0),
     failures: [...regressed, ...missed.map(({ name }) => ({ name, lines: ['it is explained, although it is wrong'] }))],
     leftOut: explained.flatMap(({ name, one }) => {

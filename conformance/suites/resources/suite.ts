@@ -39,6 +39,13 @@ export async function resourcesLive(): Promise<SuiteResult> {
   const failures: { name: string; lines: readonly string[] }[] = []
   const told: string[] = []
   let looks = 0
+  let played = 0
+
+  /** Counts a scenario or a check, which has failed if there are `lines`. */
+  function record(name: string, lines: readonly string[]): void {
+    played++
+    if (lines.length > 0) failures.push({ name, lines })
+  }
 
   /** Runs the scenarios in order on a new cluster. */
   async function play(net: number, cib: string, scenarios: readonly Scenario[], dynamic?: true): Promise<Nodes> {
@@ -60,23 +67,21 @@ export async function resourcesLive(): Promise<SuiteResult> {
         }
         const began = performance.now()
         await play(nodes, expect).catch((error: Error) => lines.push(error.message))
-        if (lines.length > 0) failures.push({ name, lines })
+        record(name, lines)
         told.push(`${((performance.now() - began) / 1000).toFixed(1)} s: ${name}`)
       }
     } finally {
       await nodes.stop()
       writeFileSync(path.join(home, 'log'), nodes.log.join('\n'))
     }
-    if (nodes.surprises().length > 0)
-      failures.push({ name: 'nodes that ended by themselves', lines: nodes.surprises() })
-    const leaks = leaksIn(home)
-    if (leaks.length > 0) failures.push({ name: 'secrets', lines: leaks })
+    record('nodes that ended by themselves', nodes.surprises())
+    record('secrets', leaksIn(home))
     return nodes
   }
 
   function recordVerdict(name: string, judgement: Judgement, fine: boolean): void {
     looks++
-    if (!fine) failures.push({ name, lines: report(judgement).trim().split('\n') })
+    record(name, fine ? [] : report(judgement).trim().split('\n'))
     told.push(`${name}: ${report(judgement).trim().split('\n').slice(0, 2).join(';')}`)
   }
 
@@ -105,20 +110,13 @@ export async function resourcesLive(): Promise<SuiteResult> {
     )
     looks += compared.looks
     told.push(compared.summary)
-    if (compared.failures.length > 0) failures.push({ name, lines: compared.failures })
+    record(name, compared.failures)
   }
   // A control: the trace checker must reject the run without fencing, or its acceptance of the others would prove nothing.
   const seen = without.judgement === 'rejected' && without.rejection.why.startsWith('once does not hold')
   recordVerdict('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
-  const played =
-    scenarios.length +
-    growing.scenarios.length +
-    4 +
-    commands.length +
-    Number(byCommands !== undefined) +
-    patchsets.length
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
 }
 
