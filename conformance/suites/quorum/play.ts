@@ -4,7 +4,14 @@ import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Speaking } from '../../../src/runtime/control/configure.ts'
 import { type QuorumCluster, quorumCluster } from './cluster.ts'
 import { replayLog } from './replay-log.ts'
-import { type Action, differences, type LoggedRun, type Mismatch, type Scenario, type ObservedQuorum } from './scenario.ts'
+import {
+  type Action,
+  differences,
+  type LoggedRun,
+  type Mismatch,
+  type ObservedQuorum,
+  type Scenario,
+} from './scenario.ts'
 
 /** The result of a scenario. `looks` counts the comparisons, one for each node at each observation. */
 export type Played =
@@ -31,7 +38,11 @@ export function playLogs({ name, conf, logs, changes = [] }: LoggedRun, machine:
   const tables = !conf.quorum.lastManStanding && !conf.quorum.allowDownscale
   const played = logs.map(({ node, entries, looks }) => {
     const made = votequorumNode(conf, machine, node, 'Synchronised')
-    return made ? replayLog(made, { entries, looks, changes }, tables) : { looks: 0, mismatches: [] }
+    if (made) return replayLog(made, { entries, looks, changes }, tables)
+    // If corosync refused the configuration too, it has logged only its starts.
+    const ran = looks.length > 0 || entries.some(one => one.kind !== 'start')
+    const refused: Mismatch = { look: 1, label: 'refused', node, field: 'up', expected: 'true', found: 'false' }
+    return { looks: 1, mismatches: ran ? [refused] : [] }
   })
   return {
     name,

@@ -5,10 +5,10 @@ import { afterAll, describe, expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs, packageRoot } from '../../../src/specs/load.ts'
-import { play } from './play.ts'
+import { play, playLogs } from './play.ts'
 import { readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
-import type { Action, Scenario, ObservedQuorum } from './scenario.ts'
+import type { Action, ObservedQuorum, Scenario } from './scenario.ts'
 
 const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')
@@ -76,6 +76,14 @@ describe('running scenarios', () => {
   it('does not start nodes with a configuration that corosync refuses', () => {
     const quorum = 'last_man_standing: 1\nauto_tie_breaker: 1\n'
     expect(play(scenario(3, quorum, [...start(0, 1, 2, 3), look(1, {})]), machine)).toMatchObject({ mismatches: [] })
+  })
+
+  it('fails the log of a node that ran with a configuration that the spec refuses', () => {
+    const { conf } = scenario(3, 'last_man_standing: 1\nauto_tie_breaker: 1\n', [])
+    const logged = (kind: 'start' | 'activate') =>
+      playLogs({ name: 'test', conf, logs: [{ node: 1, entries: [{ at: 0, kind }], looks: [] }] }, machine)
+    expect(logged('start')).toMatchObject({ looks: 1, mismatches: [] })
+    expect(logged('activate')).toMatchObject({ mismatches: [{ node: 1, field: 'up' }] })
   })
 
   it.runIf(recorded)('matches real corosync and vqsim, whether or not nodes first form singleton rings', () => {
