@@ -14,7 +14,7 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
     title: 'The file exceeds the size limits',
     explanation:
       'The limits are 256 MiB of XML or 4 MiB of other text, 5,000 nodes, 1.5 million elements, nested 64 deep, ' +
-      ' 256 attributes of one element, and 1,000 instances of a clone or ' +
+      '256 attributes of one element, and 1,000 instances of a clone or ' +
       'bundle; sets, tags and references may expand to a million constraints and two million elements. ' +
       'Larger input is rejected before it is processed.',
   },
