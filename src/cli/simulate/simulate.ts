@@ -34,8 +34,8 @@ const defaultTimedRuns = 100
 const defaultSeconds = 60
 
 /**
- * Runs random walks, or timed simulation runs for models with running clocks. Exit codes: 0 no violation, 1 a violation, 2 the walks
- * stopped at a limit, 4 misuse.
+ * Runs random walks, or timed simulation runs for models with running clocks. Exit codes: 0 no violation, 1 a violation, 2 a limit
+ * was reached, 4 misuse.
  */
 export function run(names: readonly string[], options: SimulateOptions): Promise<number> {
   return onRanks(
@@ -55,6 +55,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)
   const results: TimedSimulation[] = []
+  const timedRuns = options.runs ?? defaultTimedRuns
   const timedResults: SimulationRuns[] = []
   for (const name of names) {
     const model = all.get(name)
@@ -77,7 +78,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
     }
     const simulated = { sources: specs.sources, model: name, maxMemory: options.maxMemory }
     if (model.world.running) {
-      const seeds = { seed, runs: options.runs ?? defaultTimedRuns }
+      const seeds = { seed, runs: timedRuns }
       const drills = await (leader
         ? spreadTimedRuns(leader, simulated, seeds, limits.enough)
         : runTimed(closed, seeds, limits))
@@ -98,7 +99,9 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   if (options.json)
     process.stdout.write(`${JSON.stringify({ ...simulationJson(results), drills: timedResults }, null, 2)}\n`)
   if (results.some(one => one.simulation.found) || timedResults.some(one => one.found)) return 1
-  return results.some(one => one.simulation.limit !== undefined) ? 2 : 0
+  return results.some(one => one.simulation.limit !== undefined) || timedResults.some(one => one.runs < timedRuns)
+    ? 2
+    : 0
 }
 
 function runTimed(
