@@ -140,7 +140,9 @@ model M {
     const node = { stack: { name: 'S', machines: [machine] }, self: 1, contexts: [{ self: 1, config: {} }] }
     const lines: string[] = []
     const sim = createSim({
-      ...{ nodes: [node], seed: 1, world: { kind: 'links', links: calmLinks } },
+      nodes: [node],
+      seed: 1,
+      world: { kind: 'links', links: calmLinks },
       record: (_, line) => lines.push(line),
     })
     sim.start(1)

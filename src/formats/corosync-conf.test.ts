@@ -190,7 +190,11 @@ describe('the quorum options', () => {
       }),
     )
     expect(conf.quorum.device).toEqual({
-      ...{ model: 'net', algorithm: 'ffsplit', votes: 1, timeout: 10_000, syncTimeout: 30_000 },
+      model: 'net',
+      algorithm: 'ffsplit',
+      votes: 1,
+      timeout: 10_000,
+      syncTimeout: 30_000,
     })
   })
 })

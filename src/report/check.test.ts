@@ -33,11 +33,12 @@ describe('the result of a check', () => {
   test('is JSON with one entry per model, and paths as `--path` takes them', () => {
     const [entry] = (checkJson([{ report, cpuSeconds: 0.12345, unmet: ['x'] }]) as { models: unknown[] }).models
     expect(entry).toMatchObject({
-      ...{ model: 'Reported', verdict: 'violated', distinct: report.distinct, cpuSeconds: 0.123 },
-      ...{
-        unmetExpectations: ['x'],
-        findings: [{ property: 'nobody', length: 5, path: report.findings[0]?.path.join('/') }],
-      },
+      model: 'Reported',
+      verdict: 'violated',
+      distinct: report.distinct,
+      cpuSeconds: 0.123,
+      unmetExpectations: ['x'],
+      findings: [{ property: 'nobody', length: 5, path: report.findings[0]?.path.join('/') }],
     })
     expect(JSON.parse(JSON.stringify(entry))).toEqual(entry)
   })

@@ -3,8 +3,15 @@ import type { QuorumStatus } from '../runtime/groups/quorum-info.ts'
 import { quorumLine, quorumText } from './quorum-text.ts'
 
 const quorate: QuorumStatus = {
-  ...{ node: 2, provider: 'corosync_votequorum', ring: '1.d', quorate: true },
-  ...{ expectedVotes: 3, highestExpected: 4, totalVotes: 3, quorum: 2, flags: ['Quorate', 'WaitForAll'] },
+  node: 2,
+  provider: 'corosync_votequorum',
+  ring: '1.d',
+  quorate: true,
+  expectedVotes: 3,
+  highestExpected: 4,
+  totalVotes: 3,
+  quorum: 2,
+  flags: ['Quorate', 'WaitForAll'],
   members: [
     { node: 1, name: 'n1', votes: 1 },
     { node: 2, name: 'n2', votes: 2 },

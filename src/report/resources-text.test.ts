@@ -4,8 +4,15 @@ import { resourcesLine, resourcesText } from './resources-text.ts'
 
 const trial = { agent: 'ocf:muster:Trial', on: [], doing: [], failures: [] }
 const status: ResourcesStatus = {
-  ...{ quorate: true, settled: true, ring: '1.11', tickets: {}, notes: [], waitsFor: [] },
-  ...{ epoch: 3, maintenance: false, fencing: true },
+  quorate: true,
+  settled: true,
+  ring: '1.11',
+  tickets: {},
+  notes: [],
+  waitsFor: [],
+  epoch: 3,
+  maintenance: false,
+  fencing: true,
   nodes: [
     { name: 'alpha', is: 'online', attributes: {} },
     { name: 'beta', is: 'unclean', attributes: {} },

@@ -27,7 +27,10 @@ export async function* merged(all: readonly NodeLogs[], tally: (of: LogTally) =>
   const readings: Reading[] = all.map(logs => ({
     node: logs.node,
     items: itemsOf(logs, tally),
-    ...{ batch: [], next: 0, seq: -1, ended: false },
+    batch: [],
+    next: 0,
+    seq: -1,
+    ended: false,
   }))
   for (;;) {
     const [first, second] = readings.filter(one => !one.ended).sort((a, b) => a.seq - b.seq)

@@ -70,7 +70,9 @@ describe('a log is read as people save and post it', () => {
         journal.map((line, i) =>
           JSON.stringify({
             __REALTIME_TIMESTAMP: String((1_767_322_800 + 60 * i) * 1e6),
-            ...{ _HOSTNAME: 'alpha', SYSLOG_IDENTIFIER: 'corosync', _PID: '7' },
+            _HOSTNAME: 'alpha',
+            SYSLOG_IDENTIFIER: 'corosync',
+            _PID: '7',
             MESSAGE: line.slice(line.indexOf(']:') + 2),
           }),
         ),

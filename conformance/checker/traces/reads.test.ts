@@ -34,7 +34,10 @@ const of = (name: string) => properties.find(one => one.name === name) as TPrope
 
 type Cluster = readonly { readonly x: number; readonly y: number }[]
 const groups: Readonly<Record<string, readonly NodeId[]>> = {
-  ...{ nodes: [1, 2, 3, 4], alive: [1, 2, 4], left: [1, 2], right: [3, 4] },
+  nodes: [1, 2, 3, 4],
+  alive: [1, 2, 4],
+  left: [1, 2],
+  right: [3, 4],
 }
 
 function holds({ condition, file }: Pick<TProperty, 'condition' | 'file'>, nodes: Cluster, by: NodeId): boolean {
@@ -43,7 +46,9 @@ function holds({ condition, file }: Pick<TProperty, 'condition' | 'file'>, nodes
       ? group(name.slice(actorPrefix.length)).filter(one => one === by)
       : (groups[name] ?? [])
   const environment = {
-    ...{ program, group, viewField: (node: NodeId, _: string, name: 'x' | 'y') => nodes[node - 1]?.[name] },
+    program,
+    group,
+    viewField: (node: NodeId, _: string, name: 'x' | 'y') => nodes[node - 1]?.[name],
   } as unknown as Environment
   return evaluate(condition, environment, file) === true
 }

@@ -60,7 +60,9 @@ model Both {
   ].map(({ stack, self, config }) => ({ stack, self, contexts: [{ self, config }] }))
   const lines = new Map<string, string[]>()
   const sim = createSim({
-    ...{ nodes, seed: 1, world: { kind: 'links', links: calmLinks } },
+    nodes,
+    seed: 1,
+    world: { kind: 'links', links: calmLinks },
     record: (node, line) => {
       const name = path.join(folder, files === 'one' ? `${most}.jsonl` : `${most}-${node}.jsonl`)
       lines.set(name, [...(lines.get(name) ?? []), line])

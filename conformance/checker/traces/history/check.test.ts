@@ -146,14 +146,16 @@ describe('every property', async () => {
     const judgement = judged([[line(1, 'start'), toggle(1), line(2, 'start'), ...both('stop')]], specs)
     expect(judgement.judgement).toBe('accepted')
     expect(outcomes(judgement)).toEqual({
-      ...{ Firsts: 'held', all: 'held', few: 'held', linked: expect.stringMatching(/^not judged .*network/) },
-      ...{
-        first: 'seen at a:2',
-        second: 'not seen in this run',
-        some: 'met at a:2',
-        never: 'not triggered in this run',
-      },
-      ...{ each: 'open at the end, for n = 2 since a:3', out: 'open at the end, for n = 1 since a:2' },
+      Firsts: 'held',
+      all: 'held',
+      few: 'held',
+      linked: expect.stringMatching(/^not judged .*network/),
+      first: 'seen at a:2',
+      second: 'not seen in this run',
+      some: 'met at a:2',
+      never: 'not triggered in this run',
+      each: 'open at the end, for n = 2 since a:3',
+      out: 'open at the end, for n = 1 since a:2',
       dark: 'open at the end, since a:2',
       still: 'not judged still fails at a:2, but the world of Calm allows less than that of Room',
     })
