@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { random } from '../../../src/core/random.ts'
+import { type Random, random } from '../../../src/core/random.ts'
 import { type CaptureFault, type Datagram, readCapture } from '../../../src/formats/pcap.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
 import { type CaptureJudgement, checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
@@ -8,7 +8,29 @@ import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { mutations } from './mutate.ts'
 import { type Mutated, recordedOf } from './recorded.ts'
-import { thinnings } from './thin.ts'
+
+/** Removes packets, as a real capture may miss them. A property that then fails wrongly assumes a complete capture. */
+type Thinning = (datagrams: readonly Datagram[], random: Random) => readonly Datagram[]
+
+const thinnings: Readonly<Record<string, Thinning>> = {
+  'three in ten missing': (all, random) => all.filter(() => !random.chance(0.3)),
+  'missing in bursts': (all, random) => {
+    let here = true
+    return all.filter(() => {
+      if (random.chance(0.01)) here = !here
+      return here
+    })
+  },
+  'begun in the middle': (all, random) => all.slice(random.between(0, all.length)),
+  'seen at one node': (all, random) => {
+    const address = all.length === 0 ? '' : random.pick(all).from.address
+    return all.filter(({ from, to }) => from.address === address || to.address === address)
+  },
+  'one kind of packet missing': (all, random) => {
+    const kind = random.between(0, 5)
+    return all.filter(({ payload }) => payload[3] !== kind)
+  },
+}
 
 /** The number of mutants, all generated from one seed. */
 export const mutantCount = 200

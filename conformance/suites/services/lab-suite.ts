@@ -10,7 +10,6 @@ import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Outcome, play, type Run } from './play.ts'
 import type { Compared, Scenario } from './scenario.ts'
-import { cellsOf, tableOf } from './table.ts'
 
 export interface LabSuite {
   readonly suite: string
@@ -142,4 +141,26 @@ function titleOf({ scenario, nodes, stack }: Run): string {
 
 export function cannotRun(suite: string, reason: string): SuiteResult {
   return { suite, matched: 0, played: 1, looks: 0, failures: [{ name: 'cannot run', lines: [reason] }], leftOut: [] }
+}
+
+/** A table in Markdown: a row for each scenario and size, and for each stack the outcome and the time without service. */
+function tableOf(outcomes: readonly Outcome[]): string[] {
+  const stacks = [...new Set(outcomes.map(one => one.stack.name))]
+  const headOf = ({ scenario, nodes }: Outcome): string => `\`${scenario.name}\` | ${nodes}`
+  const rows = [...new Set(outcomes.map(headOf))].map(head => {
+    const found = stacks.map(stack => outcomes.find(one => headOf(one) === head && one.stack.name === stack))
+    return [head, ...found.flatMap(one => (one ? cellsOf(one) : ['', '']))]
+  })
+  const titles = ['scenario', 'nodes', ...stacks.flatMap(stack => [stack, 'down'])]
+  return [titles, titles.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`)
+}
+
+function cellsOf({ failures, missed, fenced, remark, downtime }: Outcome): string[] {
+  const verdict = failures.length > 0 ? 'FAILED' : missed ? 'missed' : 'ok'
+  const details = [
+    verdict,
+    ...(fenced.length > 0 ? [`${fenced.join(' and ')} fenced`] : []),
+    ...(remark ? [remark] : []),
+  ]
+  return [details.join(', '), downtime === undefined || verdict !== 'ok' ? '' : `${downtime.toFixed(1)} s`]
 }

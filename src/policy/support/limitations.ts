@@ -1,6 +1,6 @@
 import { promoted } from '../../../gen/policy/state.ts'
 import { readMs, readRole } from '../../formats/cib/data-types.ts'
-import { type Element, within } from '../../formats/cib/xml.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
 import { type Document, documentOf } from '../document.ts'
 import { memoised } from '../lookup.ts'
@@ -11,7 +11,6 @@ import { descendants, differs, type Limitation, pairsOf, unsafe } from './limita
 import { mistakesIn } from './mistakes.ts'
 import { withoutRemotes } from './on-ring.ts'
 import { optionLimitations } from './options.ts'
-import { satelliteLimitations } from './satellites.ts'
 
 /** The upper limit on `start-delay`, because a transition waits for a delayed action. */
 export const longestStartDelay = 300_000
@@ -109,4 +108,24 @@ function ofSetting(at: Element, name: string, value: string): readonly Limitatio
   if (name === 'start-delay' && (readMs(value) ?? 0) > longestStartDelay)
     return [differs(at, `start-delay is shortened to ${longestStartDelay / 1000} s`)]
   return []
+}
+
+/** The features that are unavailable in a CIB with satellites. */
+function satelliteLimitations({ configuration }: Document): readonly Limitation[] {
+  if (satellitesIn(configuration).length === 0) return []
+  const tickets = childrenOf(within(configuration, 'constraints'), 'rsc_ticket').map(at =>
+    unsafe(
+      at,
+      `${at.attributes.id}: tickets are not supported in a CIB with satellites, since a site without quorum cannot stop what runs on them`,
+      ...[at, ...descendants(at)].flatMap(
+        ({ name, attributes: { id, rsc } }) => (name === 'resource_ref' ? id : rsc) ?? [],
+      ),
+    ),
+  )
+  const migrations = descendants(configuration)
+    .filter(
+      ({ name, attributes }) => name === 'nvpair' && attributes.name === 'allow-migrate' && isTrue(attributes.value),
+    )
+    .map(at => differs(at, 'allow-migrate has no effect in a CIB with satellites: resources move by stop and start'))
+  return [...tickets, ...migrations]
 }
