@@ -229,29 +229,29 @@ describe('tidy', () => {
     expect(long).toEqual([])
   })
 
-  test('every file is reached from a command, a suite, the package or a test', () => {
+  test('every file outside testing/ is reached from a command, a suite or the package, and not only from a test', () => {
     const entries = [
-      ...[
-        'src/cli/main.ts',
-        'src/bench/main.ts',
-        'src/search/team-worker.ts',
-        'src/advise/corosync/matrix-worker.ts',
-        'src/specs/keep-trees.ts',
-        'conformance/lab/hosts/observer.ts',
-        'conformance/suites/listeners/load.ts',
-        'src/editor/build-vsix.ts',
-        'src/runtime/resources/agents/trial.ts',
-        'src/runtime/pacemaker-tools/wrapper.ts',
-        'src/runtime/resources/agents/fence-muster.ts',
-      ],
-      ...['src/client/index.ts', 'conformance/main.ts', 'conformance/suites/live/bench-ring.ts'],
+      'src/cli/main.ts',
+      'src/bench/main.ts',
+      'src/search/team-worker.ts',
+      'src/advise/corosync/matrix-worker.ts',
+      'src/specs/keep-trees.ts',
+      'conformance/lab/hosts/observer.ts',
+      'conformance/suites/listeners/load.ts',
+      'src/editor/build-vsix.ts',
+      'src/runtime/resources/agents/trial.ts',
+      'src/runtime/pacemaker-tools/wrapper.ts',
+      'src/runtime/resources/agents/fence-muster.ts',
+      'src/api/runtime.ts',
+      'src/client/index.ts',
+      'src/core/index.ts',
+      'src/core/generated.ts',
+      'conformance/main.ts',
+      'conformance/suites/live/bench-ring.ts',
     ]
     const byName = new Map(all.map(source => [source.file, source]))
     const seen = new Set<string>()
-    const queue = [
-      ...entries,
-      ...all.filter(source => source.test || source.folder === 'gen').map(source => source.file),
-    ]
+    const queue = [...entries, ...all.filter(source => source.folder === 'gen').map(source => source.file)]
     for (let file = queue.pop(); file !== undefined; file = queue.pop()) {
       const source = byName.get(file)
       if (!source || seen.has(file)) continue

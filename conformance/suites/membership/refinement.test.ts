@@ -5,8 +5,8 @@ import { closedOf } from '../../../src/explore/testing/closed-of.ts'
 import type { TModel } from '../../../src/lang/typed.ts'
 import { linkMachines, loadSpecs, modelsOf } from '../../../src/specs/load.ts'
 import { seed, thorough, usually } from '../../../src/testing/random.ts'
-import { type Event, type History, violation } from './accept.ts'
-import { allHistories, boundary, randomHistories } from './histories.ts'
+import { type Event, type History, violation } from './testing/accept.ts'
+import { allHistories, boundary, randomHistories } from './testing/histories.ts'
 
 /**
  * Worlds of views replace Totem where only membership matters. Two tests justify that: the abstract membership permits every history of

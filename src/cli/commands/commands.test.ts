@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { program, verbs } from './program.ts'
-import { reference } from './reference.ts'
+import { reference } from './testing/reference.ts'
 
 test('the command reference matches the definitions', async () => {
   await expect(reference()).toMatchFileSnapshot('../../docs/reference/commands.md')

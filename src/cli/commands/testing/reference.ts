@@ -1,6 +1,6 @@
 import { Help, type Option } from 'commander'
-import { verbs } from './program.ts'
-import type { Verb } from './verb.ts'
+import { verbs } from '../program.ts'
+import type { Verb } from '../verb.ts'
 
 const help = new Help()
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../src/core/machine.ts'
+import type { NodeId } from '../../../../src/core/machine.ts'
 
 /** An event at the interface between membership and application. The ids of one node's messages increase. */
 export type Event =
