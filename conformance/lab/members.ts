@@ -26,7 +26,7 @@ export interface QuorumView {
 }
 
 /** A knet link to another node. */
-export interface Link {
+interface Link {
   readonly node: number
   readonly link: number
 }

@@ -4,7 +4,7 @@ import type { QuorumAnswer } from '../runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../runtime/groups/quorum-info.ts'
 import type { Json } from '../trace/values.ts'
 
-export interface QuorumOptions {
+interface QuorumOptions {
   readonly state: string
   readonly json?: boolean
   readonly watch?: boolean

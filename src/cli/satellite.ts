@@ -15,7 +15,7 @@ import {
 import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
 import { exitCodeOf, localNodeOf, logger, untilEnded } from './shared/daemon.ts'
 
-export interface SatelliteOptions {
+interface SatelliteOptions {
   /** A corosync.conf, or a satellites file. */
   readonly config: string
   /** The default is the listed satellite that has this machine's address or name. */

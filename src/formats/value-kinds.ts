@@ -25,7 +25,7 @@ export type Kind =
   /** Other values are accepted, and treated as `otherwise`. */
   | { readonly takes: 'loose word'; readonly of: readonly string[]; readonly otherwise: string }
 
-export interface Remark {
+interface Remark {
   readonly severity: 'error' | 'warning'
   readonly code: string
   readonly message: string

@@ -31,7 +31,7 @@ export interface ClusterOptions {
   readonly progress: (line: string) => void
 }
 
-export interface RunningNode {
+interface RunningNode {
   readonly id: NodeId
   /** Its control socket. */
   readonly socket: string

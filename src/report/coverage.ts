@@ -4,7 +4,7 @@ import type { Report } from '../explore/results/report.ts'
 import { count } from './check-text.ts'
 
 /** The coverage of one machine, summed over all models. */
-export interface MachineCoverage {
+interface MachineCoverage {
   readonly machine: AnyMachine
   readonly counts: SiteCounts
   /** The inputs that the machine declares but received in no model. */

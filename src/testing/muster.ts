@@ -10,7 +10,7 @@ export function built(name: string): string {
 /** The compiled main file of `muster`. */
 export const cli = built('src/cli/main.js')
 
-export interface Ran {
+interface Ran {
   readonly status: number
   readonly stdout: string
   readonly stderr: string

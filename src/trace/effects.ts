@@ -4,7 +4,7 @@ import type { NodeStep, Stack } from '../core/stack.ts'
 import { textOf } from './values.ts'
 
 /** Called for each sent message, with its shape and its JSON text. */
-export type MessageObserver = (shape: RecordShape, message: Named, text: string) => void
+type MessageObserver = (shape: RecordShape, message: Named, text: string) => void
 
 /** Equals `JSON.stringify(encodeEffects(stack, effects))`, but builds no intermediate JSON value. */
 export function effectsText(stack: Stack, effects: NodeStep['effects'], note?: MessageObserver): string {

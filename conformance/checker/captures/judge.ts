@@ -31,7 +31,7 @@ export type CaptureJudgement =
       readonly merged?: true
     } & CaptureCoverage)
 
-export interface CaptureCoverage {
+interface CaptureCoverage {
   /** The number of datagrams that were accepted. */
   readonly datagrams: number
   readonly nodes: readonly NodeId[]
@@ -44,7 +44,7 @@ export interface CaptureCoverage {
 }
 
 /** One datagram that no run of the protocol has after those before it. */
-export interface CaptureRejection {
+interface CaptureRejection {
   /** Its index in the file, from 0. `time` is in microseconds since 1970. */
   readonly packet: number
   readonly time: number

@@ -11,7 +11,7 @@ export interface WireEvent {
   readonly datagram: Datagram
 }
 
-export interface SignalSource {
+interface SignalSource {
   readonly toEvent: (datagram: Datagram) => WireEvent | undefined
   readonly tally: Decoder['tally']
 }

@@ -37,7 +37,7 @@ export interface Outgoing {
 }
 
 /** A message that a node sent to itself, and the number of arrivals before it. */
-export interface Loopback {
+interface Loopback {
   readonly message: Named
   readonly after: number
 }

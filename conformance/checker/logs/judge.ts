@@ -25,7 +25,7 @@ export type LogJudgement =
   /** Nothing can be said: a log is damaged, there is nothing of corosync in it, or a law broke off, by a fault of Muster. */
   | ({ readonly judgement: 'undetermined'; readonly reasons: readonly string[] } & LogCoverage)
 
-export interface LogCoverage {
+interface LogCoverage {
   /** Lines that the laws were held against, before the rejection if there is one, and all that were read. */
   readonly judged: number
   readonly lines: number
@@ -45,7 +45,7 @@ export interface LogPlace {
 }
 
 /** One line that no run of the protocol has after those before it. */
-export interface LogRejection extends LogPlace {
+interface LogRejection extends LogPlace {
   readonly law: string
   readonly site?: Site
   /** What would have been right, in words. */

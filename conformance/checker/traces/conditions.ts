@@ -5,7 +5,7 @@ import { emitConditions } from '../../../src/emit/module.ts'
 import type { World } from '../../../src/lang/interpret/frame.ts'
 import type { TExpr, TProgram } from '../../../src/lang/typed.ts'
 
-export interface SourceCondition {
+interface SourceCondition {
   readonly condition: TExpr
   readonly file: string
 }

@@ -38,7 +38,7 @@ export interface Laws {
 }
 
 /** Checks the properties once all steps are known. */
-export type HistoryChecker = (history: History, coverage: Coverage) => Judgement
+type HistoryChecker = (history: History, coverage: Coverage) => Judgement
 
 /** Checks monitors and invariants over all nodes, event by event. */
 export interface PropertyChecker {

@@ -1,7 +1,7 @@
 import type { Json, JsonPath } from '../../../src/trace/values.ts'
 
 /** The first difference between two JSON values. `undefined` stands for a missing value. */
-export interface Difference {
+interface Difference {
   readonly path: JsonPath
   readonly expected: Json | undefined
   readonly found: Json | undefined

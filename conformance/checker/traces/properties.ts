@@ -16,7 +16,7 @@ import { type ConditionWorld, compileConditions } from './conditions.ts'
 import type { PropertyChecker, Violation } from './conform.ts'
 import { actorPrefix, type Reads, readsOf, restrictToActor } from './reads.ts'
 
-export interface CheckerOptions {
+interface CheckerOptions {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
   /** The model to check against. By default it is chosen by the stacks. */

@@ -33,7 +33,7 @@ export interface JudgedSeries {
 }
 
 /** A logged transition that names an input. */
-export interface Replayable {
+interface Replayable {
   readonly logged: LoggedTransition
   /** The input was saved when the log says. */
   readonly inTime: boolean

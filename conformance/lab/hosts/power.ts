@@ -2,7 +2,7 @@ import { type FSWatcher, mkdirSync, watch, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Host } from './host.ts'
 
-export interface FenceRequest {
+interface FenceRequest {
   readonly from: string
   readonly target: string
 }

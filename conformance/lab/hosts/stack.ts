@@ -35,7 +35,7 @@ export interface Status {
   readonly failed: readonly string[]
 }
 
-export interface Conformance {
+interface Conformance {
   readonly verdict: 'accepted' | 'rejected' | 'undetermined'
   readonly report: string
 }

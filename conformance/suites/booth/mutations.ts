@@ -5,7 +5,7 @@ import { random } from '../../../src/core/random.ts'
 import { memberId } from '../../../src/formats/booth/address.ts'
 import { encodeDatagram, encodeMessage, stampAt } from '../../../src/runtime/tickets/wire.ts'
 
-export interface Mutations {
+interface Mutations {
   /** Addresses of members: the receiver, and the one that the messages claim to be from. */
   readonly to: string
   readonly from: string

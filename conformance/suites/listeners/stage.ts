@@ -17,7 +17,7 @@ const heapLimit = '--max-old-space-size=1024'
 const patienceMs = 90_000
 
 /** By daemon, at their peaks. */
-export interface Usage {
+interface Usage {
   /** Of resident memory, in MB. It leaves out libqb's shared memory, which is 3 MiB for each connection, as with corosync. */
   readonly growth: ReadonlyMap<string, number>
   readonly descriptors: ReadonlyMap<string, number>

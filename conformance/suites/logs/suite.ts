@@ -95,7 +95,7 @@ export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   }
 }
 
-export interface Trial {
+interface Trial {
   readonly kind: string
   readonly name: string
   /** The failure message, or `undefined` if the verdict was the expected one. */

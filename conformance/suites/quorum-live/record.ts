@@ -19,7 +19,7 @@ const quietMs = 500
 const token = knet ? 1_500 : 500
 
 /** The view of every node after one step. `seen` is undefined for a node that does not answer. */
-export interface Snapshot {
+interface Snapshot {
   /** The index of the step in the scenario. */
   readonly step: number
   readonly rows: readonly { readonly node: NodeId; readonly at: number; readonly seen: ObservedQuorum | undefined }[]

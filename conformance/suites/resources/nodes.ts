@@ -40,7 +40,7 @@ export interface Snapshot extends ResourcesStatus {
   readonly is: (node: string) => string | undefined
 }
 
-export interface NodesOptions {
+interface NodesOptions {
   readonly folder: string
   /** Nodes have the addresses 127.95.NET.1 to 4. */
   readonly net: number

@@ -6,14 +6,14 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import { type Name, names } from './nodes.ts'
 import { journalOf, stateFile } from './operator-cib.ts'
 
-export interface Exit {
+interface Exit {
   readonly code: number | null
   /** Standard output, and both outputs. */
   readonly stdout: string
   readonly text: string
 }
 
-export interface Running {
+interface Running {
   readonly child: ChildProcess
   readonly ended: Promise<Exit>
 }
@@ -29,7 +29,7 @@ export interface Session {
   readonly journal: () => readonly string[]
 }
 
-export interface Expected {
+interface Expected {
   readonly on?: Name
   readonly code?: number
   readonly prints?: readonly RegExp[]

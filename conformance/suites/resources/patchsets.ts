@@ -8,7 +8,7 @@ import { commentedTrees, plainTrees } from '../../../src/formats/cib/testing/tre
 import { bare, printVerbatim, readVerbatim } from '../../../src/formats/cib/verbatim.ts'
 import { type Element, within } from '../../../src/formats/cib/xml.ts'
 
-export interface PatchsetComparison {
+interface PatchsetComparison {
   readonly looks: number
   readonly failures: readonly string[]
   readonly summary: string

@@ -22,7 +22,7 @@ export interface Fleet {
   readonly adopted: ReadonlyMap<number, { readonly parent: number; readonly at: number }>
 }
 
-export interface FleetOptions extends FleetConf {
+interface FleetOptions extends FleetConf {
   readonly folder: string
   readonly traces?: boolean
   /** In place of the command line's main file. */

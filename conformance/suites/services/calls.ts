@@ -6,9 +6,9 @@ export interface Call {
 }
 
 /** Sequences of calls, by where they were made. */
-export type Calls = ReadonlyMap<string, readonly Call[]>
+type Calls = ReadonlyMap<string, readonly Call[]>
 
-export interface Comparison {
+interface Comparison {
   readonly calls: number
   readonly variables: number
   readonly differences: readonly string[]

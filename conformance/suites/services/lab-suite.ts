@@ -11,7 +11,7 @@ import { type SuiteResult, skipped } from '../suite.ts'
 import { type Outcome, play, type Run } from './play.ts'
 import type { Compared, Scenario } from './scenario.ts'
 
-export interface LabSuite {
+interface LabSuite {
   readonly suite: string
   readonly scenarios: readonly Scenario[]
   readonly compared: readonly Compared[]

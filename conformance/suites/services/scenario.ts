@@ -31,7 +31,7 @@ export interface Compared {
   readonly compare: (ours: Stack, theirs: Stack) => Differences
 }
 
-export interface Differences {
+interface Differences {
   readonly differences: readonly string[]
   readonly looks: number
   /** Describes the compared items, for the report. */

@@ -35,7 +35,7 @@ export function wireFiles(folder: string): string[] {
   return names.filter(name => captures.test(name) || samples.test(name)).sort()
 }
 
-export interface FileResult {
+interface FileResult {
   readonly looks: number
   /** The differences. */
   readonly lines: readonly string[]

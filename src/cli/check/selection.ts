@@ -7,7 +7,7 @@ import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../
 import { noModel } from '../../specs/no-model.ts'
 
 /** The models and scenarios that one call of `muster check` runs. */
-export interface Selection {
+interface Selection {
   readonly models: readonly TModel[]
   /** Empty if models were selected by name alone. */
   readonly scenarios: readonly TScenario[]

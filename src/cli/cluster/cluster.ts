@@ -41,7 +41,7 @@ export interface ClusterOptions {
 }
 
 /** The result of a run, or the reason why there was none. */
-export type ClusterResult =
+type ClusterResult =
   /** `why` is the text for the user: the rendered diagnostics, or the problem with the folder. */
   | { readonly kind: 'refused'; readonly diagnostics: readonly Diagnostic[]; readonly why: string }
   /** A node did not start or answer in time, so nothing was checked. */
@@ -75,7 +75,7 @@ export async function run(options: ClusterOptions): Promise<number> {
   return exitCode(result)
 }
 
-export function exitCode(result: ClusterResult & { readonly kind: 'ran' }): number {
+function exitCode(result: ClusterResult & { readonly kind: 'ran' }): number {
   return result.run.surprises.length > 0 ? 1 : exitCodes[result.judgement.judgement]
 }
 

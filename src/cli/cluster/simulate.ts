@@ -10,7 +10,7 @@ import { mutatedSpec, shippedSpec, simulatedMutants } from '../../simulate/clust
 import { loadCib, membersOf } from '../shared/load-cib.ts'
 import type { ClusterOptions } from './cluster.ts'
 
-export interface SimulateOptions extends Partial<ClusterOptions> {
+interface SimulateOptions extends Partial<ClusterOptions> {
   readonly runs?: number
   readonly mutant?: string
   readonly logs?: boolean

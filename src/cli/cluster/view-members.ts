@@ -1,7 +1,7 @@
 import { connectViews, type ViewName, type ViewsClient, type ViewsEvent } from '../../client/index.ts'
 
 /** The member processes of a group with views, one for each node. */
-export interface ViewMembers {
+interface ViewMembers {
   /** Resolves when all members have disconnected. */
   readonly close: () => Promise<void>
 }

@@ -12,7 +12,7 @@ import { ringTellers, type Teller } from '../../logs/tellers.ts'
 import { type LogFile, readLogSources } from '../shared/read-logs.ts'
 import { type InputSources, withReplays } from './replays.ts'
 
-export interface LogOptions {
+interface LogOptions {
   readonly json: boolean
   /** The corosync.conf of the cluster. */
   readonly config: string | undefined

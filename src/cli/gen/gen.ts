@@ -7,14 +7,14 @@ import { printProblems } from '../../specs/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 
-export interface GenOptions {
+interface GenOptions {
   readonly check?: boolean
   readonly out?: string
   readonly spec?: string
 }
 
 /** One way in which a folder differs from what the specs come to. */
-export interface Drift {
+interface Drift {
   readonly file: string
   readonly how: 'missing' | 'changed' | 'stale'
 }

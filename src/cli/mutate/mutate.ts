@@ -18,7 +18,7 @@ import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { violatedBy } from './named-mutants.ts'
 
-export interface MutateOptions {
+interface MutateOptions {
   readonly model?: readonly string[]
   readonly operators?: readonly string[]
   readonly sample?: number

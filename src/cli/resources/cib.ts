@@ -19,7 +19,7 @@ import {
   withErrorReport,
 } from './change.ts'
 
-export interface CibOptions extends ChangeOptions {
+interface CibOptions extends ChangeOptions {
   readonly state: string
   /** False with `--no-status`. */
   readonly status: boolean

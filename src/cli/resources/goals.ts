@@ -6,7 +6,7 @@ import type { Change } from './change.ts'
 
 type Goal = NonNullable<Change['unmet']>
 
-export interface Target {
+interface Target {
   readonly resource: string
   /** A node name; ids have been resolved already. */
   readonly node?: string | undefined

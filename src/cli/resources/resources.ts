@@ -5,7 +5,7 @@ import { fenceHistoryText } from '../../report/fence-history-text.ts'
 import { resourcesLine, resourcesText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { sleep } from '../../runtime/host/timer.ts'
-import { value, printableName } from '../../runtime/protocol/cib-requests.ts'
+import { printableName, value } from '../../runtime/protocol/cib-requests.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, liveCib, nodeAt, requestTimeoutMs } from '../shared/live.ts'
@@ -58,7 +58,7 @@ type Action = keyof typeof takes
 type ChangeAction = Exclude<Action, 'none' | 'watch' | 'fenceHistory'>
 
 /** The value of an action's option is its argument, or `true` if it has none. */
-export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
+interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
   readonly state: string
   readonly node?: string
   readonly resource?: string

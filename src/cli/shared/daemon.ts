@@ -21,7 +21,7 @@ function notifyReady(onFailure: (text: string) => void): void {
 const exitCodes = { stopped: 0, halted: 1, killed: 255 } as const
 
 /** A process that runs until it is stopped, halts, or is killed. */
-export interface Daemon {
+interface Daemon {
   readonly stop: () => void
   readonly ended: Promise<keyof typeof exitCodes>
 }

@@ -25,7 +25,7 @@ export interface OpenedCib extends Loaded {
 }
 
 /** `cluster` is undefined if nodes cannot run the CIB, and `findings` gives the reason. */
-export interface LoadedCib extends Loaded {
+interface LoadedCib extends Loaded {
   readonly cluster: Cluster | undefined
 }
 

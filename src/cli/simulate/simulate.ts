@@ -18,7 +18,7 @@ import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { spreadTimedRuns, spreadWalks, type TimedSimulation, timedRunsTask, walksTask } from './blocks.ts'
 
-export interface SimulateOptions {
+interface SimulateOptions {
   readonly seed?: number
   readonly runs?: number
   readonly depth?: number

@@ -16,7 +16,7 @@ import { basesIn, maxDefaultStates } from '../check/selection.ts'
 import { checkTraceFiles, type TraceOptions } from '../conform/traces.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
-export interface Outcome {
+interface Outcome {
   readonly status: 'ok' | 'FAILED' | 'skipped'
   readonly title: string
   /** Shown if it failed. */

@@ -6,7 +6,7 @@ import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Deployment, prepareDeployment } from './deployment.ts'
 
 /** The result of the failover demonstration. `wrong` lists its failures. */
-export interface DemoResult {
+interface DemoResult {
   readonly stage: Deployment
   readonly wrong: readonly string[]
   /** The only failure is a timeout. */

@@ -28,7 +28,7 @@ import {
 
 type Taken = Global | 'breach'
 
-export interface Naive {
+interface Naive {
   readonly distinct: number
   readonly generated: number
   readonly depth: number

@@ -1,7 +1,7 @@
 import { childrenOf, type Element, within } from './xml.ts'
 
 /** A defect that prevents scheduling a configuration. */
-export interface Defect {
+interface Defect {
   readonly at: Element
   readonly code: 'CB003' | 'CB011'
   readonly what: string

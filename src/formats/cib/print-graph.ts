@@ -16,14 +16,14 @@ export interface GraphAction {
 }
 
 /** An action in a DOT graph. It is `done` if it is in the transition graph; otherwise it is required but cannot run. */
-export interface DotAction {
+interface DotAction {
   readonly name: string
   readonly pseudo: boolean
   readonly done: boolean
 }
 
 /** An ordering in a DOT graph. `waits` means that `to` actually waits for `from`. */
-export interface DotEdge {
+interface DotEdge {
   readonly from: string
   readonly to: string
   readonly waits: boolean

@@ -1,7 +1,7 @@
 import { childrenOf, type Element, within } from './xml.ts'
 
 /** Called for each setting that the upgrade renames, moves or drops. */
-export type Changed = (at: Element, what: string) => void
+type Changed = (at: Element, what: string) => void
 
 /**
  * Upgrades a CIB of Pacemaker 1 (schemas before pacemaker-3.0), and returns any other unchanged. `master` elements and the roles Master

@@ -10,7 +10,7 @@ import { decompressedHeadOf, headOf, statsOf, streamOf } from './files.ts'
 import { costOf, RatioLimit, ratioAllowance } from './ratio.ts'
 import { supportKind } from './support.ts'
 
-export interface Limits {
+interface Limits {
   readonly entries: number
   /** Archives in archives, the outermost included. */
   readonly nesting: number
@@ -33,7 +33,7 @@ export const archiveLimits: Limits = {
   spare: 32 * 2 ** 20,
 }
 
-export interface Contents {
+interface Contents {
   /** The wanted files that are not empty, sorted. `files.ts` reads them by these names. */
   readonly files: readonly string[]
   /** Messages about input that could not be read. The content before each failure is in `files`. */

@@ -5,7 +5,7 @@ import { hmac } from './hmac.ts'
 export const CIPHERS = ['none', 'aes128', 'aes192', 'aes256'] as const
 export const HASHES = ['none', 'md5', 'sha1', 'sha256', 'sha384', 'sha512'] as const
 export type Cipher = (typeof CIPHERS)[number]
-export type Hash = (typeof HASHES)[number]
+type Hash = (typeof HASHES)[number]
 
 /** `crypto_cipher` and `crypto_hash` of corosync.conf. Every `crypto_model` has the same wire format. */
 export interface Crypto {

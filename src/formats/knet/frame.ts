@@ -38,7 +38,7 @@ export interface Probe {
   readonly size: number
 }
 
-export interface Malformed {
+interface Malformed {
   readonly kind: 'malformed'
   readonly why: 'too short' | 'unknown version' | 'unknown type' | 'no such link' | 'no such fragment'
 }

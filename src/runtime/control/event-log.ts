@@ -37,7 +37,7 @@ export interface Status {
 }
 
 /** Logs a node's signals, and remembers its latest ring for the status. */
-export interface EventLogger extends Listener {
+interface EventLogger extends Listener {
   readonly status: (state: NodeState) => Omit<Status, 'node' | 'incarnation' | 'uptime' | 'counters' | 'satellites'>
 }
 

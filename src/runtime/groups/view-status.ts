@@ -19,7 +19,7 @@ export interface ViewStatus {
   readonly waitsFor: readonly NodeId[]
 }
 
-export interface ViewReport {
+interface ViewReport {
   readonly node: NodeId
   readonly standing: ViewStatus['standing']
   readonly view?: { readonly lineage: string; readonly generation: number }

@@ -9,7 +9,7 @@ import { PortError } from './host.ts'
 import { beginJournal, type CommitRecord, type Journal, journalFile, replayJournal } from './journal.ts'
 
 /** The stored data that a node finds when it starts. */
-export interface LoadedState {
+interface LoadedState {
   /** The number of earlier starts of the node. */
   readonly incarnation: number
   /** Absent at the first start, and if no earlier incarnation saved a state. */

@@ -20,7 +20,7 @@ export interface ChannelHandler {
   readonly closed: () => void
 }
 
-export interface Connections {
+interface Connections {
   readonly serveChannel: (library: Library, channel: Channel) => ChannelHandler
   readonly counts: () => { readonly connections: number; readonly queuedBytes: number; readonly dropped: number }
 }

@@ -17,7 +17,7 @@ export interface Readiness {
   readonly writable: boolean
   readonly disconnect: boolean
 }
-export type Ready = (status: number, events: Readiness) => void
+type Ready = (status: number, events: Readiness) => void
 /** Polling ends when this handle is garbage-collected. */
 export interface Poll {
   readonly start: (wanted: Readiness, ready: Ready) => void

@@ -2,7 +2,7 @@ import { constants } from 'node:os'
 import type { Channel, ChannelHandler } from './connection.ts'
 import type { Libqb, Pointer, Poll, Readiness } from './libqb.ts'
 
-export interface ServerOptions {
+interface ServerOptions {
   readonly name: string
   /** Returns 0 to accept the client, or the errno with which it is refused. */
   readonly admit: (uid: number, gid: number) => number

@@ -1,11 +1,11 @@
-import { epoch, value, printableName } from './cib-requests.ts'
+import { epoch, printableName, value } from './cib-requests.ts'
 import { type Field, flag, integer, optional, text, type Verbs } from './fields.ts'
 
 const editActions = [
   ...['move', 'ban', 'clear', 'enable', 'disable', 'set', 'meta', 'utilization'],
   ...['attribute', 'property', 'standby', 'online', 'maintenance-on', 'maintenance-off'],
 ] as const
-export type EditAction = (typeof editActions)[number]
+type EditAction = (typeof editActions)[number]
 
 const action: Field<EditAction> = {
   expected: `one of ${editActions.join(', ')}`,
@@ -17,7 +17,8 @@ const values: Field<Readonly<Record<string, string | null>>> = {
   expected: `an object of 1 to ${maxValues} names, each with ${value.expected}, or null`,
   accepts: (given): given is Record<string, string | null> => {
     const pairs = typeof given === 'object' && given !== null && !Array.isArray(given) ? Object.entries(given) : []
-    const isPair = ([name, one]: [string, unknown]) => printableName.accepts(name) && (one === null || value.accepts(one))
+    const isPair = ([name, one]: [string, unknown]) =>
+      printableName.accepts(name) && (one === null || value.accepts(one))
     return pairs.length > 0 && pairs.length <= maxValues && pairs.every(isPair)
   },
 }

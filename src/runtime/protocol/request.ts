@@ -83,7 +83,7 @@ export type ViewRequest =
   | { readonly do: 'view-name'; readonly node: NodeId }
 
 /** A lineage is named by the ring and the exchange in which it began. */
-export interface RememberedView {
+interface RememberedView {
   readonly ring: RingId
   readonly round: number
   readonly generation: number

@@ -35,7 +35,7 @@ export interface Envelope {
   readonly admit: (peers: readonly NodeId[]) => void
 }
 
-export type Dropped = 'greeting' | 'not sealed' | 'unknown key' | 'not authentic' | 'sent again' | 'not of a session'
+type Dropped = 'greeting' | 'not sealed' | 'unknown key' | 'not authentic' | 'sent again' | 'not of a session'
 
 const reasons: Readonly<Record<Reason, Dropped>> = {
   Greeting: 'greeting',

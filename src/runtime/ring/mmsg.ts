@@ -36,7 +36,7 @@ interface Koffi {
 }
 
 /** An array of `mmsghdr` and all that it points to, in one buffer. The pointers are written once, and stay within it. */
-export class Vector {
+class Vector {
   readonly memory: Buffer
   readonly slots: number
   readonly #slotSize: number

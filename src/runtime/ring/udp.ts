@@ -64,7 +64,7 @@ export async function openUdp(options: UdpOptions): Promise<Transport> {
 /** The message in a datagram, or why it is dropped. */
 export type Arrival = { readonly from: NodeId; readonly message: Named } | string
 
-export interface Udpu extends Transport {
+interface Udpu extends Transport {
   readonly accept: (bytes: Uint8Array, source: string) => Arrival
   /** Counts an arrival, and delivers it if it is a message. */
   readonly arrive: (arrival: Arrival) => void

@@ -27,7 +27,7 @@ export interface SessionCiphers {
   readonly into: Direction
 }
 
-export interface Ends {
+interface Ends {
   readonly parent: NodeId
   readonly satellite: NodeId
 }
@@ -95,7 +95,7 @@ export function deriveCiphers(
   return { out: between(side, other), into: between(other, side) }
 }
 
-export interface Authenticated extends Ends {
+interface Authenticated extends Ends {
   readonly ciphers: SessionCiphers
 }
 

@@ -17,7 +17,7 @@ export interface ParentLinks {
   readonly close: () => void
 }
 
-export interface ParentLinksOptions {
+interface ParentLinksOptions {
   readonly self: NodeId
   /** These return the current values, which a reload can change. */
   readonly key: () => Authkey

@@ -40,7 +40,7 @@ export interface ParentOptions {
   readonly satellite: Receiver
 }
 
-export interface ParentPorts {
+interface ParentPorts {
   /** Returns `undefined` while the node starts. */
   readonly host: () => Host | undefined
   readonly counters: Counters

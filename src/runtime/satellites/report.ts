@@ -7,7 +7,7 @@ import type { SatellitesFile } from './satellites-file.ts'
 /** `absent` means that no parent reaches the satellite or has capacity for it, or that it has left. */
 export const satelliteStates = ['attached', 'connecting', 'absent'] as const
 
-export type SatelliteRow = {
+type SatelliteRow = {
   readonly node: NodeId
   readonly name?: string
   /** These two are absent for a satellite that only other nodes list. */

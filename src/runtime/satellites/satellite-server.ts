@@ -20,7 +20,7 @@ export interface SatelliteServer {
   readonly close: () => Promise<void>
 }
 
-export interface SatelliteServerOptions {
+interface SatelliteServerOptions {
   readonly self: NodeId
   readonly address: string
   readonly port: number

@@ -4,7 +4,7 @@ import type { TProgram } from '../../lang/typed.ts'
 import { linkMachines, loadSpecs } from '../../specs/load.ts'
 import { corosyncMachines } from '../../specs/stacks.ts'
 
-export interface Shipped {
+interface Shipped {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
   readonly corosync: Stack

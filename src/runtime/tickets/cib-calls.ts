@@ -6,7 +6,7 @@ import type { Host } from '../host/host.ts'
 import type { Cib, Grant } from './cib.ts'
 import { viewOf } from './view.ts'
 
-export interface CibCallOptions {
+interface CibCallOptions {
   /** Called each time, since a node's state folder may be created after the member starts. */
   readonly cib: () => Cib
   readonly clock: Clock

@@ -2,7 +2,7 @@ import { recent } from '../../../gen/ticket.ts'
 import type { Clock } from '../host/clock.ts'
 
 /** The source of the timestamps in authenticated datagrams. */
-export interface StampClock {
+interface StampClock {
   /** Milliseconds since 1970, for a datagram that is sent now. */
   readonly time: () => number
   /** Whether an authentic datagram with these seconds is recent. */

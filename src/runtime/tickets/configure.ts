@@ -4,9 +4,9 @@ import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 
-export type ProtocolMode = 'Booth' | 'Registry'
+type ProtocolMode = 'Booth' | 'Registry'
 
-export interface Mode {
+interface Mode {
   readonly keeps: ProtocolMode
   /** The member has a cluster to write to. */
   readonly reports: boolean

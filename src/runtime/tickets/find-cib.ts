@@ -6,7 +6,7 @@ import { commandCib } from './command-cib.ts'
 import { nodeCib } from './node-cib.ts'
 import { type PacemakerOptions, pacemakerCib } from './pacemaker-cib.ts'
 
-export interface FindOptions extends PacemakerOptions {
+interface FindOptions extends PacemakerOptions {
   /** Returns the control socket of a Muster node if the command is Muster's own `crm_ticket`. */
   readonly nodeBehind?: (command: string) => string | undefined
 }

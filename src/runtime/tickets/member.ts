@@ -16,7 +16,7 @@ import { type RequestOptions, ticketRequests } from './requests.ts'
 import { watchSite } from './site.ts'
 import { serveTicket, type Ticket, type TicketOptions, type TicketStatus } from './ticket.ts'
 
-export interface MemberOptions
+interface MemberOptions
   extends DaemonOptions,
     TicketOptions,
     RequestOptions,

@@ -11,7 +11,7 @@ import type { TlsSettings } from '../ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
 import { causeOf, claimedSender, faultOf } from './wire.ts'
 
-export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port' | 'addresses' | 'codec' | 'deliver'> {
+interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port' | 'addresses' | 'codec' | 'deliver'> {
   /** Without it, members use booth's UDP transport. */
   readonly tls?: TlsSettings
 }

@@ -8,7 +8,7 @@ import { absenceTexts } from './cib-calls.ts'
 import { viewOf } from './view.ts'
 
 /** Logs what happens to one ticket, and why. */
-export interface TicketLog {
+interface TicketLog {
   readonly observe: (step: NodeStep) => void
   readonly write: (state: Grant['state'], term: number) => void
   /** Records the end of the handler, with the cause if it failed. */

@@ -21,7 +21,7 @@ export interface TicketOptions {
   readonly patience: number
 }
 
-export interface HandlerCall {
+interface HandlerCall {
   readonly ticket: string
   /** The end of the lease in seconds since 1970, or 0. */
   readonly expires: number
@@ -31,7 +31,7 @@ export interface HandlerCall {
 /** Runs a ticket's `before-acquire-handler`. Resolves with the cause if it fails. */
 export type RunHandler = (call: HandlerCall) => Promise<string | undefined>
 
-export type Bid = { readonly value: number; readonly failback: boolean }
+type Bid = { readonly value: number; readonly failback: boolean }
 
 export type TicketStatus = {
   readonly ticket: string
@@ -79,7 +79,7 @@ export interface Ticket {
 /** After this long a revoke answers `Revoking`, and continues. */
 const revokeMs = 60_000
 /** The attributes have to fit into a cluster property. */
-export const maxAttributes = 128
+const maxAttributes = 128
 const obstacles = ['NoBid', 'NoQuorum', 'HandlerFailed', 'PrerequisiteFailed']
 
 /** Connects the machines of one ticket to the site's CIB, to its handler and to operators. */

@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 
 /** The header of every booth 1.0 message. `cmd`, `request`, `reason` and `result` are four-character codes, or empty. */
-export interface Header {
+interface Header {
   readonly from: number
   readonly cmd: string
   readonly request: string
@@ -25,7 +25,7 @@ export interface Stamp {
   readonly microseconds: number
 }
 
-export interface Key {
+interface Key {
   readonly bytes: Uint8Array
   readonly stamp: Stamp
 }

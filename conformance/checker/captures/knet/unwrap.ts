@@ -11,7 +11,7 @@ import { type Survey, socketOf } from './survey.ts'
 export type Unread = 'sealed' | 'damaged' | 'other channel'
 
 /** Receives the knet frames, and the reasons for unreadable packets. */
-export interface FrameListener {
+interface FrameListener {
   readonly frame: (decrypted: DecryptedFrame, datagram: Datagram) => void
   readonly unread: (why: Unread) => void
 }

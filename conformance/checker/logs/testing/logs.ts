@@ -6,7 +6,7 @@ import type { NodeLogs } from '../source.ts'
 export type Said = string
 
 /** A ring as one node's log tells of it. `from`: of each member its ring before; those with the same one move together. */
-export interface RingTold {
+interface RingTold {
   readonly seq: number
   readonly from: Readonly<Record<NodeId, string>>
   /** The members of this node's last ring; none after a start. */

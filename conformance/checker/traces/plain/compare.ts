@@ -11,7 +11,7 @@ import type { LoggedStep, Output } from './logged-steps.ts'
 import type { LoggedField } from './vocabulary.ts'
 
 /** A difference between a logged step and the spec's step. */
-export interface Mismatch {
+interface Mismatch {
   readonly place: Place
   readonly why: string
   readonly expected: string

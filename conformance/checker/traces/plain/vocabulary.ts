@@ -7,7 +7,7 @@ import { isObject } from './mapping.ts'
 import { named, required, translated, Unreadable, valueIn } from './values.ts'
 
 /** A message, signal, timer or field of one machine, under one of its names: `term` or `Raft.term`. */
-export interface MachineItem<T> {
+interface MachineItem<T> {
   readonly name: string
   readonly machine: number
   readonly item: T

@@ -6,7 +6,7 @@ import { livelockText } from './livelock.ts'
 import type { ViewInputs } from './view-inputs.ts'
 
 /** The result of one round in a connected component. */
-export interface RoundOutcome {
+interface RoundOutcome {
   /** The local states of its members, in the order in which they were given. */
   readonly next: readonly number[]
   /** The events for the monitors, in order, as ids from `Monitors.noticed`. */

@@ -3,7 +3,7 @@ import { isElement, updating } from '../verbatim.ts'
 import { type Element, within } from '../xml.ts'
 import { findViolations, type Violation } from './violations.ts'
 
-export interface SchemaError {
+interface SchemaError {
   readonly at: Element
   readonly message: string
 }

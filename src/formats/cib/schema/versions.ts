@@ -1,7 +1,7 @@
 import { type Element, within } from '../xml.ts'
 
 /** A feature that is newer than the schema which the CIB names. Muster runs it, and Pacemaker would refuse the CIB. */
-export interface NewerFeature {
+interface NewerFeature {
   readonly at: Element
   readonly message: string
 }

@@ -15,7 +15,7 @@ export interface Violation {
 }
 
 /** Returns whether to continue. */
-export type Report = (violation: Violation) => boolean
+type Report = (violation: Violation) => boolean
 
 interface Reference {
   readonly at: Element

@@ -16,7 +16,7 @@ interface Link {
 }
 
 /** The links to all configured nodes, this one included. */
-export interface RingView {
+interface RingView {
   readonly self: NodeId
   readonly knet: boolean
   readonly links: ReadonlyMap<NodeId, readonly Link[]>

@@ -8,7 +8,7 @@ import { printSections, type Section, withNodes, withOption } from './conf-text.
 import { replaceKeys, type Store } from './store.ts'
 import { integer, textOf, u8, type Value } from './values.ts'
 
-export interface ConfigurationPorts extends Pick<Reloader, 'source' | 'apply'> {
+interface ConfigurationPorts extends Pick<Reloader, 'source' | 'apply'> {
   readonly self: NodeId
   /** A node with a watchdog keeps the timers that it started with. */
   readonly fixedTimers: boolean
@@ -16,7 +16,7 @@ export interface ConfigurationPorts extends Pick<Reloader, 'source' | 'apply'> {
 }
 
 /** Keeps the configuration keys and the running configuration in step: a reload updates the keys, and a write reconfigures the node. */
-export interface ConfigurationKeys extends ReloadWatcher {
+interface ConfigurationKeys extends ReloadWatcher {
   /** The key changes only if the node accepts the configuration that results. */
   readonly write: (key: string, value: Value | undefined) => CsError | Promise<CsError>
 }

@@ -16,7 +16,7 @@ import { createStore, replaceKeys, type Store } from './store.ts'
 import { u32 } from './values.ts'
 import { clientWrites, type WritePorts } from './writes.ts'
 
-export interface Cmap extends Library {
+interface Cmap extends Library {
   readonly allows: Access
   /** Other services read their settings from it. */
   readonly store: Store

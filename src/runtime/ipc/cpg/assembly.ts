@@ -7,9 +7,9 @@ const maxMessageSize = 2 ** 24
 const maxBuffered = 4 * maxMessageSize
 
 /** The fragments of a complete message, `undefined` while more are expected, or an error. */
-export type Assembled = readonly string[] | undefined | 'TooBig' | 'NoMemory' | 'Interrupt'
+type Assembled = readonly string[] | undefined | 'TooBig' | 'NoMemory' | 'Interrupt'
 
-export interface Assembler {
+interface Assembler {
   readonly take: (request: Request) => Assembled
   readonly discard: () => void
 }

@@ -2,7 +2,7 @@ import type { Named } from '../../../core/machine.ts'
 import type { CsError } from '../wire.ts'
 
 /** A FIFO queue of one client's requests to the machine. */
-export interface Outbox {
+interface Outbox {
   /** `answered` is called with the first answer other than TryAgain. */
   readonly push: (signal: Named, answered?: (answer: CsError) => void) => void
   /** Submits requests until the machine answers TryAgain. Returns whether the queue is empty. */

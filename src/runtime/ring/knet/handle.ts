@@ -30,7 +30,7 @@ interface HandleOptions {
 }
 
 /** Why a datagram yields no message. The first three are normal operation, not errors. */
-export type DropReason =
+type DropReason =
   | 'heartbeat'
   | 'MTU probe'
   | 'fragment'

@@ -11,7 +11,7 @@ import { resolveAddresses } from '../resolve.ts'
 export interface KnetSettings extends Omit<KnetConf, 'links'> {
   readonly links: readonly LinkSettings[]
 }
-export interface LinkSettings extends Omit<LinkConf, 'addresses'> {
+interface LinkSettings extends Omit<LinkConf, 'addresses'> {
   readonly addresses: ReadonlyMap<NodeId, string>
 }
 

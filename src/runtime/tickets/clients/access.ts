@@ -3,7 +3,7 @@ import type { Clock } from '../../host/clock.ts'
 import { sizes, staleTimestamp } from '../wire.ts'
 import { type ClientRequest, isMutation } from './requests.ts'
 
-export interface AccessOptions {
+interface AccessOptions {
   /** Whether there is an `authfile`. If so, the MAC of each request has already been verified. */
   readonly keyed: boolean
   readonly tls: boolean
@@ -15,7 +15,7 @@ export interface AccessOptions {
 export type Origin = 'local' | 'member' | 'remote'
 
 /** Returns the reason if a request is refused. The reasons are a small fixed set. */
-export type Authoriser = (request: ClientRequest, bytes: Buffer, origin: Origin) => string | undefined
+type Authoriser = (request: ClientRequest, bytes: Buffer, origin: Origin) => string | undefined
 
 /** The size of the replay cache. With more changes than this within twice `maxtimeskew`, the oldest could be replayed. */
 const replayCacheSize = 10_000

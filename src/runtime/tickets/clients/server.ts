@@ -9,7 +9,7 @@ import { createAuthoriser, type Origin } from './access.ts'
 import { type AnswerOptions, type Client, createRequestHandler } from './answers.ts'
 import { type ClientRequest, decodeRequest, lengthOf, maxRequestSize } from './requests.ts'
 
-export interface ClientOptions extends AnswerOptions {
+interface ClientOptions extends AnswerOptions {
   readonly port: number
   readonly key: Uint8Array | undefined
   readonly tls: boolean

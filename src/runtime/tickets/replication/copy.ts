@@ -8,7 +8,7 @@ import { idOf, membersOf } from '../../../policy/edits/tree.ts'
 
 export const sections: readonly string[] = ['resources', 'constraints', 'tags']
 
-export interface Selection {
+interface Selection {
   readonly copy: Element
   /** The constraints and tags on its resources that are not replicated, each with the reason. */
   readonly left: readonly string[]

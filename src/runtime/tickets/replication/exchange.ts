@@ -6,7 +6,7 @@ import type { ConfigurationChannel } from '../network.ts'
 import { decodeMessage, encodeMessage, type Offer } from './messages.ts'
 import type { Response } from './replica.ts'
 
-export interface ExchangeOptions {
+interface ExchangeOptions {
   readonly channel: ConfigurationChannel
   readonly clock: Clock
   readonly warn: Warn
@@ -16,7 +16,7 @@ export interface ExchangeOptions {
   readonly receive: (sender: NodeId, offer: Offer) => Promise<Response>
 }
 
-export interface Exchange {
+interface Exchange {
   /** Resolves with `undefined` if the site does not answer. */
   readonly offer: (to: NodeId, offer: Omit<Offer, 'kind' | 'id'>) => Promise<Response | undefined>
   readonly close: () => void

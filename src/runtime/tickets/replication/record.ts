@@ -4,7 +4,7 @@ import { idOf } from '../../../policy/edits/tree.ts'
 import { isVersion, type VersionEntries } from './messages.ts'
 
 /** The version of a site's copy. It is stored in the CIB, since a floating member loses its state folder when it moves. */
-export interface VersionRecord {
+interface VersionRecord {
   readonly version: VersionEntries
   readonly digest: number
 }

@@ -15,7 +15,7 @@ import type { SiteCib } from './site-cib.ts'
 
 type Version = Decided['version']
 
-export interface ReplicaOptions {
+interface ReplicaOptions {
   readonly ticket: string
   /** Runs `ConfigReplica`. */
   readonly host: ServedHost
