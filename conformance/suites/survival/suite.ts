@@ -19,7 +19,7 @@ export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const simulates = spawnSync('crm_simulate', ['--version']).status === 0
   const rounds = Number(process.env.MUSTER_ROUNDS ?? 6)
   const all = [...(await reductions(rounds, 1)), ...(await reductions(Math.ceil(rounds / 10), 2))]
-  all.push(...(await reductionsOnClone(rounds, 1)), ...(await reductionsOnClone(Math.floor(rounds / 10), 2)))
+  all.push(...(await reductionsOnClone(rounds, 1)), ...(await reductionsOnClone(Math.ceil(rounds / 10), 2)))
   if (!simulates) all.push({ name: 'places', looks: 0, lines: [], leftOut: 'crm_simulate is not installed' })
   for (const name of readdirSync(folder)
     .filter(one => one.endsWith('.xml'))
