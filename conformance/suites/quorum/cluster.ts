@@ -2,6 +2,7 @@ import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, rec, setOf, type Value } from '../../../src/core/value.ts'
 import { type RoundRules, type RoundStep, round, speak } from '../../../src/core/views.ts'
+import { simClock } from '../../../src/simulate/sim-clock.ts'
 import { observeQuorum } from './info.ts'
 import type { ObservedQuorum } from './scenario.ts'
 
@@ -10,8 +11,8 @@ interface LiveNode {
   state: NodeState
   /** The members of the installed view; empty before the first view. */
   view: readonly NodeId[]
-  /** The armed timers, by key. */
-  readonly timers: Map<string, { readonly due: number; readonly timer: Named }>
+  /** The functions that cancel the armed timers, by key. */
+  readonly timers: Map<string, () => void>
 }
 
 /** Votequorum on several nodes over an abstract membership, in simulated time: each component of the network has one view. */
@@ -38,7 +39,7 @@ export interface QuorumCluster {
 export function quorumCluster(): QuorumCluster {
   const alive = new Map<NodeId, LiveNode>()
   const left = new Map<NodeId, NodeState>()
-  let now = 0
+  const clock = simClock()
   let blockOf: (id: NodeId) => number = () => 0
 
   const up = () => [...alive.keys()].sort((a, b) => a - b)
@@ -54,8 +55,10 @@ export function quorumCluster(): QuorumCluster {
     const signals: Named[] = []
     for (const { effect } of made.effects) {
       if (effect.kind === 'emit') signals.push(effect.signal)
-      if (effect.kind === 'arm') live.timers.set(key(effect.timer), { due: now + effect.least, timer: effect.timer })
-      if (effect.kind === 'cancel') live.timers.delete(key(effect.timer))
+      if (effect.kind === 'arm' || effect.kind === 'cancel') live.timers.get(key(effect.timer))?.()
+      if (effect.kind !== 'arm') continue
+      const cancel = clock.at(clock.now() + effect.least, () => fire(id, live, effect.timer))
+      live.timers.set(key(effect.timer), cancel)
     }
     return { state: made.state, signals }
   }
@@ -80,7 +83,7 @@ export function quorumCluster(): QuorumCluster {
       if (done.has(id)) continue
       const members = component(id)
       for (const one of members) done.add(one)
-      if (members.every(one => sameNodes((alive.get(one) as LiveNode).view, members))) continue
+      if (members.every(one => alive.get(one)?.view.join() === members.join())) continue
       install(members)
     }
   }
@@ -91,8 +94,7 @@ export function quorumCluster(): QuorumCluster {
   }
 
   function fire(id: NodeId, live: LiveNode, timer: Named): void {
-    live.timers.delete(key(timer))
-    if (!live.state.some(machine => machine.armed.has(timer))) return
+    if (alive.get(id) !== live || !live.state.some(machine => machine.armed.has(timer))) return
     deliverAll(id, live, step(id, { kind: 'timer', timer }))
   }
 
@@ -108,17 +110,6 @@ export function quorumCluster(): QuorumCluster {
     const live = alive.get(id)
     if (live) left.set(id, live.state)
     alive.delete(id)
-  }
-
-  function earliest(): { id: NodeId; live: LiveNode; due: number; timer: Named } | undefined {
-    const running = up().flatMap(id => {
-      const live = alive.get(id) as LiveNode
-      return [...live.timers.values()].map(({ due, timer }) => ({ id, live, due, timer }))
-    })
-    return running.reduce<(typeof running)[number] | undefined>(
-      (best, one) => (best && best.due <= one.due ? best : one),
-      undefined,
-    )
   }
 
   return {
@@ -137,21 +128,11 @@ export function quorumCluster(): QuorumCluster {
       blockOf = next
     },
     settle,
-    passUntil: time => {
-      for (let next = earliest(); next && next.due <= time; next = earliest()) {
-        now = next.due
-        fire(next.id, next.live, next.timer)
-      }
-      now = time
-    },
+    passUntil: clock.run,
     up,
     see: id => {
       const { node, state } = alive.get(id) as LiveNode
       return observeQuorum(node, state)
     },
   }
-}
-
-function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
-  return a.length === b.length && a.every((id, i) => id === b[i])
 }
