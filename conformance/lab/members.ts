@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -58,8 +58,6 @@ export interface Member extends Daemon {
 /** corosync's log lines about invalid input or internal errors, and those that only concern the test machine. */
 const errorPattern = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|alert/i
 const harmlessPattern = /sched|memlock|watchdog/i
-/** The suites read the timestamps of logs as UTC. */
-const utc = { TZ: 'UTC' }
 
 const deviceProgram = fileURLToPath(new URL('../../../conformance/examples/clients/device-client.py', import.meta.url))
 
@@ -69,25 +67,35 @@ export function memberSections(logging: Settings): string[] {
   return [section('system', { sched_rr: 'no' }), section('logging', { ...toFile, ...logging })]
 }
 
-/** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
-export class RealMember extends Daemon implements Member {
-  readonly real = true
+/** A daemon in the network namespace of a node, with a folder for its state and output. */
+abstract class NodeDaemon extends Daemon {
   readonly node: number
-  readonly #network: Network
-  readonly #folder: string
-  readonly #conf: string
+  protected readonly folder: string
+  protected readonly conf: string
+  readonly #namespace: string
 
   constructor(node: number, network: Network, folder: string, conf: string) {
     super()
     this.node = node
-    this.#network = network
-    this.#folder = path.join(folder, `real${node}`)
-    this.#conf = conf
-    for (const one of ['state', 'log']) mkdirSync(path.join(this.#folder, one), { recursive: true })
+    this.#namespace = network.of(node)
+    this.folder = path.join(folder, `node${node}`)
+    this.conf = conf
+    mkdirSync(this.folder, { recursive: true })
   }
 
+  /** The suites read the timestamps of logs as UTC. */
+  protected launch(command: readonly string[]): void {
+    this.run(inNamespace(this.#namespace, ...command), path.join(this.folder, 'output'), { TZ: 'UTC' })
+  }
+}
+
+/** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
+export class RealMember extends NodeDaemon implements Member {
+  readonly real = true
+
   start(): void {
-    const { dir } = path.parse(this.#conf)
+    for (const one of ['state', 'log']) mkdirSync(path.join(this.folder, one), { recursive: true })
+    const { dir } = path.parse(this.conf)
     // Without these corosync asks a name server for its own address, and hangs.
     const mounts = [
       'mount -t tmpfs tmpfs /run',
@@ -95,12 +103,11 @@ export class RealMember extends Daemon implements Member {
       `mount --bind ${dir}/hosts /etc/hosts`,
       `mount --bind ${dir}/resolv /etc/resolv.conf`,
       'mkdir -p /var/log/corosync /var/lib/corosync',
-      `mount --bind ${this.#folder}/state /var/lib/corosync`,
-      `mount --bind ${this.#folder}/log /var/log/corosync`,
-      `exec corosync -f -c ${this.#conf}`,
+      `mount --bind ${this.folder}/state /var/lib/corosync`,
+      `mount --bind ${this.folder}/log /var/log/corosync`,
+      `exec corosync -f -c ${this.conf}`,
     ]
-    const inside = ['unshare', '-m', '--propagation', 'private', 'sh', '-c', mounts.join(' && ')]
-    this.run(inNamespace(this.#network.of(this.node), ...inside), path.join(this.#folder, 'output'), utc)
+    this.launch(['unshare', '-m', '--propagation', 'private', 'sh', '-c', mounts.join(' && ')])
   }
 
   expect(votes: number): Promise<boolean> {
@@ -127,9 +134,7 @@ export class RealMember extends Daemon implements Member {
     )
   }
   async linksUp(): Promise<readonly Link[]> {
-    if (!this.up()) return []
-    const args = nsenterArgs(this.pid(), 'corosync-cfgtool', '-n')
-    const { stdout } = spawnSync('nsenter', args, { timeout: 3000, encoding: 'utf8' })
+    const stdout = this.#tool(3000, 'corosync-cfgtool', '-n')?.stdout ?? ''
     return stdout.split(/^nodeid: /m).flatMap(part =>
       [...part.matchAll(/LINK: (\d).* connected/g)].map(([, link]) => ({
         node: Number.parseInt(part, 10),
@@ -139,32 +144,21 @@ export class RealMember extends Daemon implements Member {
   }
   /** Runs a tool on this node, and returns whether it succeeded. */
   async #ask(...command: readonly string[]): Promise<boolean> {
-    try {
-      execFileSync('nsenter', nsenterArgs(this.pid(), ...command), {
-        timeout: 5000,
-        stdio: 'ignore',
-      })
-      return true
-    } catch {
-      return false
-    }
+    return this.#tool(5000, ...command)?.status === 0
+  }
+  /** Runs a tool in the namespaces of the daemon, unless that is down. */
+  #tool(timeout: number, ...command: readonly string[]): SpawnSyncReturns<string> | undefined {
+    if (!this.up()) return undefined
+    return spawnSync('nsenter', nsenterArgs(this.pid(), ...command), { timeout, encoding: 'utf8' })
   }
   /** corosync's log file, across restarts, with timestamps in UTC. */
   log(): string {
-    return textOf(path.join(this.#folder, 'log/corosync.log'))
+    return textOf(path.join(this.folder, 'log/corosync.log'))
   }
 
   async see(): Promise<QuorumView | undefined> {
-    if (!this.up()) return undefined
-    try {
-      const args = nsenterArgs(this.pid(), 'corosync-quorumtool', '-s')
-      // Its exit status is that of the quorum.
-      const text = execFileSync('nsenter', args, { timeout: 3000, stdio: ['ignore', 'pipe', 'ignore'] }).toString()
-      return readQuorumtool(text)
-    } catch (error) {
-      const { stdout } = error as { stdout?: Buffer }
-      return stdout && stdout.length > 0 ? readQuorumtool(stdout.toString()) : undefined
-    }
+    // Its exit status is that of the quorum, so only its output counts.
+    return readQuorumtool(this.#tool(3000, 'corosync-quorumtool', '-s')?.stdout ?? '')
   }
 
   async person(group: string): Promise<RecordingClient> {
@@ -174,11 +168,11 @@ export class RealMember extends Daemon implements Member {
   /** Registers a quorum device on this node, which always or never casts its vote. */
   device(name: string, votes: 'always' | 'never'): Daemon {
     const command = nsenterArgs(this.pid(), 'python3', deviceProgram, name, votes)
-    return new Daemon().run(['nsenter', ...command], path.join(this.#folder, 'device'))
+    return new Daemon().run(['nsenter', ...command], path.join(this.folder, 'device'))
   }
 
   complaints(): readonly string[] {
-    return [textOf(path.join(this.#folder, 'output')), this.log()]
+    return [textOf(path.join(this.folder, 'output')), this.log()]
       .join('\n')
       .split('\n')
       .filter(line => errorPattern.test(line) && !harmlessPattern.test(line))
@@ -196,37 +190,26 @@ export interface MusterOptions {
 }
 
 /** `muster node` in a network namespace of its own. */
-export class MusterMember extends Daemon implements Member {
+export class MusterMember extends NodeDaemon implements Member {
   readonly real = false
-  readonly node: number
-  readonly #network: Network
-  readonly #folder: string
-  readonly #conf: string
   readonly #options: MusterOptions
 
   constructor(node: number, network: Network, folder: string, conf: string, options: MusterOptions) {
-    super()
-    this.node = node
-    this.#network = network
-    this.#folder = path.join(folder, `muster${node}`)
-    this.#conf = conf
+    super(node, network, folder, conf)
     this.#options = options
-    mkdirSync(this.#folder, { recursive: true })
   }
 
   start(): void {
-    const { node } = this
-    const command = [
+    const { likeCorosync, corosyncIpc, recorded, views } = this.#options
+    this.launch([
       process.execPath,
       mainProgram,
-      ...daemonArgs('node', this.#conf, node, this.#folder),
-      ...(this.#options.likeCorosync ? ['--promises', 'corosync31'] : []),
-      ...(this.#options.corosyncIpc ? ['--corosync-ipc'] : []),
-      ...(this.#options.recorded ? ['--trace', this.traceFile()] : []),
-      ...(this.#options.views === undefined ? [] : ['--views', this.#options.views.group]),
-      ...(this.#options.views === undefined ? [] : ['--view-nodes', this.#options.views.nodes.join(',')]),
-    ]
-    this.run(inNamespace(this.#network.of(node), ...command), path.join(this.#folder, 'output'), utc)
+      ...daemonArgs('node', this.conf, this.node, this.folder),
+      ...(likeCorosync ? ['--promises', 'corosync31'] : []),
+      ...(corosyncIpc ? ['--corosync-ipc'] : []),
+      ...(recorded ? ['--trace', this.traceFile()] : []),
+      ...(views ? ['--views', views.group, '--view-nodes', views.nodes.join(',')] : []),
+    ])
   }
 
   async see(): Promise<QuorumView | undefined> {
@@ -278,19 +261,19 @@ export class MusterMember extends Daemon implements Member {
   }
   /** The trace of all incarnations, if the node is `recorded`. */
   traceFile(): string {
-    return path.join(this.#folder, 'trace.jsonl')
+    return path.join(this.folder, 'trace.jsonl')
   }
 
   /** The path of the node's control socket. */
   socket(): string {
-    return controlPath(this.#folder)
+    return controlPath(this.folder)
   }
   person(group: string): Promise<RecordingClient> {
     return controlSocketClient(this.node, this.socket(), group)
   }
 
   log(): string {
-    return textOf(path.join(this.#folder, 'output'))
+    return textOf(path.join(this.folder, 'output'))
   }
 
   complaints(): readonly string[] {
