@@ -1,4 +1,5 @@
 import { printable } from '../runtime/resources/agents/results.ts'
+import type { FencingEvent } from '../runtime/resources/fence-history.ts'
 import type { FailedOperation, NodeStatus, ResourceStatus, ResourcesStatus } from '../runtime/resources/status.ts'
 
 const titles: Readonly<Record<NodeStatus['is'], string>> = {
@@ -113,4 +114,21 @@ function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
 export function resourcesLine({ quorate, resources }: ResourcesStatus): string {
   const all = resources.map(({ name, on }) => `${name} ${on.length === 0 ? 'stopped' : `on ${on.join(' ')}`}`)
   return `${quorate ? 'quorate' : 'not quorate'}: ${all.join(', ') || 'no resources'}`
+}
+
+/** One line for each event, the oldest first. */
+export function fenceHistoryText(events: readonly FencingEvent[]): string {
+  if (events.length === 0) return 'No node has been fenced since the cluster started.\n'
+  return events.map(one => `${(one.at ?? 'pending').padEnd(24)}  ${eventText(one)}\n`).join('')
+}
+
+function eventText({ target, action, executor, origin, status, via }: FencingEvent): string {
+  if (via === 'confirmation') return `${target} was confirmed to be off, on ${executor}`
+  const what = `${{ on: 'unfencing', off: 'power-off' }[action] ?? action} of ${target}`
+  const result = {
+    success: via === 'watchdog' ? 'by its watchdog succeeded' : `by ${executor} succeeded`,
+    failed: 'FAILED on every member',
+    pending: `by ${executor}`,
+  }[status]
+  return `${what} ${result}, ${origin === null ? 'ordered by the scheduler' : `requested on ${origin}`}`
 }

@@ -3,7 +3,6 @@ import path from 'node:path'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
-import { startSyslog } from '../../lab/hosts/syslog.ts'
 import { Cluster } from '../services/cluster.ts'
 import { downtime } from '../services/history.ts'
 import { configuration, faults, withAllReports } from './faults.ts'
@@ -92,4 +91,25 @@ function save(host: Host, folder: string): void {
   ]
   for (const file of files.map(one => host.disk(one)).filter(existsSync))
     cpSync(file, path.join(folder, path.basename(file)), { recursive: true })
+}
+
+/** Writes each message as syslogd does: without its priority, and with the host's name after the time. */
+const syslogd = `
+import socket
+log = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+log.bind('/dev/log')
+with open('/var/log/messages', 'ab', buffering=0) as file:
+    while True:
+        line = log.recv(65536).partition(b'>')[2].rstrip(b'\\0\\n')
+        file.write(b'%s %s%s\\n' % (line[:15], socket.gethostname().encode(), line[15:]))
+`
+
+/** Gives a running host /var/log/messages. For /dev/log it gets a /dev of its own. */
+async function startSyslog(host: Host): Promise<void> {
+  await host.shell(`mkdir -p /run/dev/shm
+    cd /dev; cp -a null zero full random urandom fd stdin stdout stderr /run/dev
+    mount --bind /dev/shm /run/dev/shm
+    mount --rbind /run/dev /dev`)
+  await host.daemon('syslogd', 'python3', '-c', syslogd)
+  await host.shell("timeout 60 sh -c 'until [ -S /dev/log ]; do sleep 0.1; done'; chmod 666 /dev/log")
 }

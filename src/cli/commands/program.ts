@@ -6,10 +6,9 @@ import { explain, tour } from './learning.ts'
 import { quorum, reload, satellites, status } from './operating.ts'
 import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
-import { cib, resources } from './resources.ts'
+import { cib, resources, tools } from './resources.ts'
 import { run } from './run.ts'
 import { certificates, ticket } from './ticket.ts'
-import { tools } from './tools.ts'
 import type { Verb } from './verb.ts'
 
 /** All verbs by use, in the order of `muster --help` and of the command reference. */

@@ -86,3 +86,15 @@ export const cib: Verb = forAnyChange(
     .option('--force', 'accept agents that this node lacks, and skip the version check unless --if-epoch is given')
     .option('--message <text>', 'describe the change for the history'),
 ).action(async options => setExitCode(withState(options, (await import('../resources/cib.ts')).run, ['node'])))
+
+export const tools: Verb = new Verb(
+  'tools',
+  "make pcs and crmsh work on Muster, by wrapping Pacemaker's tools",
+  'muster tools --install',
+  'muster tools --remove',
+)
+  .addOption(new Option('--install', "put Pacemaker's tools aside, and wrappers in their place").conflicts('remove'))
+  .option('--remove', "restore Pacemaker's tools")
+  .option('--folder <folder>', 'where the tools are', '/usr/sbin')
+  .option('--state <folder>', 'state folder of the node that the wrappers call (default: the installed one)')
+  .action(async options => setExitCode((await import('../tools.ts')).run(options)))

@@ -6,10 +6,10 @@ import { usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type Limits, noLimits, type Report } from '../results/report.ts'
+import { suitsFields } from '../search/engine.ts'
 import { defaultSearchOptions, explore } from '../search/search.ts'
 import { ballots, closedOf } from '../testing/closed-of.ts'
 import { PackedVectors } from './store.ts'
-import { suitsFields } from './suits.ts'
 
 const guards = [
   ...['true', 'flags[i]', 'not flags[j]', 'counts[i] < 2', 'counts[i] != counts[j]', 'sum(counts) < 3', 'n != i'],

@@ -1,8 +1,8 @@
 /* The interface between the breadth-first search and its engines, and the choice among them. */
 
 import { FieldEngine } from '../fields/engine.ts'
-import { suitsFields } from '../fields/suits.ts'
 import type { Explicit } from '../live/explicit.ts'
+import type { ClosedModel } from '../model/closed.ts'
 import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import type { SearchListener } from '../packed/rounds.ts'
@@ -10,6 +10,7 @@ import { type Reduction, TupleEngine } from '../reduce/engine.ts'
 import type { SiteCounts } from '../results/coverage.ts'
 import type { LocalStates } from '../results/growth.ts'
 import type { Visited } from '../results/path.ts'
+import { budgetIndex, initialBudgets } from '../state/budgets.ts'
 import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 
@@ -89,4 +90,24 @@ export function fallbackEngine(
   const engine = new TupleEngine(space, checked, { classes: [] }, listener)
   engine.adopt(full, count, generated)
   return engine
+}
+
+/**
+ * Whether a model is a single node on which only an operator without a budget acts, as in a TLA+-style spec. Every global state is
+ * then a different local state, so a cache of whole steps never hits.
+ */
+export function suitsFields({ nodes, monitors, world, schedule, begins }: ClosedModel): boolean {
+  const budgets = initialBudgets(world)
+  const faults = [budgetIndex.crashes, budgetIndex.restarts, budgetIndex.reboots, budgetIndex.pauses]
+  const machines = nodes[0]?.stack.machines ?? []
+  return (
+    nodes.length === 1 &&
+    machines.every(one => one.rules !== undefined && one.timers.length === 0 && one.sends.length === 0) &&
+    monitors.length === 0 &&
+    schedule.length === 0 &&
+    world.transport !== 'views' &&
+    [world.clocks, world.gone, begins].every(one => one === undefined) &&
+    faults.every(one => budgets[one] === 0) &&
+    [budgets[budgetIndex.faults], ...budgets.slice(budgetIndex.operators)].every(left => left === -1)
+  )
 }

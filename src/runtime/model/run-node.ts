@@ -13,11 +13,10 @@ import { projectRoot } from '../../specs/project.ts'
 import { createHost, type Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
 import { emits, signalOf } from '../host/signals.ts'
-import { MisfitError, type Store } from '../host/store.ts'
+import { MisfitError, openStore, type Store, type Stored } from '../host/store.ts'
 import { after } from '../host/timer.ts'
 import { openTrace, type TraceFile } from '../host/trace-file.ts'
 import { type App, type AppHost, type AppNode, hostApp } from './app.ts'
-import { type Migrate, openDurable } from './durable.ts'
 import { EffectQueue } from './effect-queue.ts'
 import { messageOf, SetupError } from './errors.ts'
 import { activate, type Linked, type Model, nodeOf } from './model.ts'
@@ -236,4 +235,23 @@ export class Incarnation {
     this.#trace?.close()
     this.#settle(this.#network.close().then(() => why && Promise.reject(why)))
   }
+}
+
+/** Converts the durable state of an earlier spec, as JSON by machine and field, to that of the current spec. */
+type Migrate = (kept: Stored) => Stored
+
+/** Opens the store of a user's model. A stored field that is no longer declared durable is refused, because it would be lost. */
+function openDurable(folder: string, { stack, self }: Node, migrate: Migrate = kept => kept): Store {
+  const durable = stack.machines.flatMap(({ name, state }) =>
+    state.filter(field => field.durable).map(field => `${name}.${field.name}`),
+  )
+  return openStore(folder, stack, self, {
+    adapt: stored => {
+      const kept = migrate(stored)
+      const lost = Object.entries(kept)
+        .flatMap(([machine, fields]) => Object.keys(fields).map(field => `${machine}.${field}`))
+        .find(field => !durable.includes(field))
+      return lost === undefined ? kept : `${lost} is in the stored state, but no longer declared durable`
+    },
+  })
 }
