@@ -1,13 +1,16 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs'
+import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
+import { mkdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { type Settings, section } from '../../src/formats/print-conf.ts'
+import { Daemon, daemonArgs } from '../../src/launch/daemon.ts'
 import { ask, controlPath } from '../../src/runtime/control/control.ts'
 import type { QuorumAnswer } from '../../src/runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
+import { mainProgram } from '../../src/runtime/resources/agents/shipped.ts'
 import type { Json } from '../../src/trace/values.ts'
 import { controlSocketClient, libcpgClient, type RecordingClient } from './group-clients.ts'
-import { nsenterArgs } from './namespaces.ts'
+import { inNamespace, nsenterArgs } from './namespaces.ts'
 import type { Network } from './network.ts'
 
 /** A node's view of membership and quorum, with the fields of corosync-quorumtool. */
@@ -23,20 +26,16 @@ export interface QuorumView {
 }
 
 /** A knet link to another node. */
-export interface Link {
+interface Link {
   readonly node: number
   readonly link: number
 }
 
 /** A ring node that can be started, stopped and queried. Its state on disk survives restarts. */
-export interface Member {
+export interface Member extends Daemon {
   readonly node: number
   readonly real: boolean
   readonly start: () => void
-  readonly signal: (name: NodeJS.Signals) => void
-  readonly up: () => boolean
-  /** Resolves when the process is gone. */
-  readonly gone: () => Promise<void>
   /** Queries the node's view; `undefined` if it does not answer. */
   readonly see: () => Promise<QuorumView | undefined>
   /** Empty if the node does not answer. */
@@ -56,57 +55,47 @@ export interface Member {
   readonly complaints: () => readonly string[]
 }
 
-abstract class Process {
-  protected child: ChildProcess | undefined
-  #gone: Promise<void> = Promise.resolve()
-
-  /** The process id of the daemon, or 0 before its first start. */
-  pid(): number {
-    return this.child?.pid ?? 0
-  }
-  up(): boolean {
-    return this.child !== undefined && this.child.exitCode === null && this.child.signalCode === null
-  }
-  gone(): Promise<void> {
-    return this.#gone
-  }
-  signal(name: NodeJS.Signals): void {
-    this.child?.kill(name)
-  }
-  protected run(command: string, args: readonly string[], log: string): void {
-    const out = openSync(log, 'a')
-    const child = spawn(command, args, { stdio: ['ignore', out, out], env: { ...process.env, TZ: 'UTC' } })
-    closeSync(out)
-    this.child = child
-    this.#gone = new Promise(resolve => child.once('exit', () => resolve()))
-  }
-}
-
 /** corosync's log lines about invalid input or internal errors, and those that only concern the test machine. */
 const errorPattern = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|alert/i
 const harmlessPattern = /sched|memlock|watchdog/i
 
 const deviceProgram = fileURLToPath(new URL('../../../conformance/examples/clients/device-client.py', import.meta.url))
 
-/** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
-export class RealMember extends Process implements Member {
-  readonly real = true
+/** The sections of corosync.conf that a `RealMember` needs: no real-time priority, and a log file where `log` reads it. */
+export function memberSections(logging: Settings): string[] {
+  const toFile = { to_stderr: 'no', to_syslog: 'no', to_logfile: 'yes', logfile: '/var/log/corosync/corosync.log' }
+  return [section('system', { sched_rr: 'no' }), section('logging', { ...toFile, ...logging })]
+}
+
+/** A daemon in the network namespace of a node, with a folder for its state and output. */
+abstract class NodeDaemon extends Daemon {
   readonly node: number
-  readonly #network: Network
-  readonly #folder: string
-  readonly #conf: string
+  protected readonly folder: string
+  protected readonly conf: string
+  readonly #namespace: string
 
   constructor(node: number, network: Network, folder: string, conf: string) {
     super()
     this.node = node
-    this.#network = network
-    this.#folder = path.join(folder, `real${node}`)
-    this.#conf = conf
-    for (const one of ['state', 'log']) mkdirSync(path.join(this.#folder, one), { recursive: true })
+    this.#namespace = network.of(node)
+    this.folder = path.join(folder, `node${node}`)
+    this.conf = conf
+    mkdirSync(this.folder, { recursive: true })
   }
 
+  /** The suites read the timestamps of logs as UTC. */
+  protected launch(command: readonly string[]): void {
+    this.run(inNamespace(this.#namespace, ...command), path.join(this.folder, 'output'), { TZ: 'UTC' })
+  }
+}
+
+/** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
+export class RealMember extends NodeDaemon implements Member {
+  readonly real = true
+
   start(): void {
-    const { dir } = path.parse(this.#conf)
+    for (const one of ['state', 'log']) mkdirSync(path.join(this.folder, one), { recursive: true })
+    const { dir } = path.parse(this.conf)
     // Without these corosync asks a name server for its own address, and hangs.
     const mounts = [
       'mount -t tmpfs tmpfs /run',
@@ -114,12 +103,11 @@ export class RealMember extends Process implements Member {
       `mount --bind ${dir}/hosts /etc/hosts`,
       `mount --bind ${dir}/resolv /etc/resolv.conf`,
       'mkdir -p /var/log/corosync /var/lib/corosync',
-      `mount --bind ${this.#folder}/state /var/lib/corosync`,
-      `mount --bind ${this.#folder}/log /var/log/corosync`,
-      `exec corosync -f -c ${this.#conf}`,
+      `mount --bind ${this.folder}/state /var/lib/corosync`,
+      `mount --bind ${this.folder}/log /var/log/corosync`,
+      `exec corosync -f -c ${this.conf}`,
     ]
-    const inside = ['unshare', '-m', '--propagation', 'private', 'sh', '-c', mounts.join(' && ')]
-    this.run('ip', ['netns', 'exec', this.#network.of(this.node), ...inside], path.join(this.#folder, 'output'))
+    this.launch(['unshare', '-m', '--propagation', 'private', 'sh', '-c', mounts.join(' && ')])
   }
 
   expect(votes: number): Promise<boolean> {
@@ -136,7 +124,7 @@ export class RealMember extends Process implements Member {
   }
   /** The values below a key, as corosync-cmapctl prints them. */
   values(prefix: string): ReadonlyMap<string, string> {
-    const args = nsenterArgs(this.child?.pid, 'corosync-cmapctl', prefix)
+    const args = nsenterArgs(this.pid(), 'corosync-cmapctl', prefix)
     const text = execFileSync('nsenter', args, { timeout: 10_000, encoding: 'utf8' })
     return new Map(
       [...text.matchAll(/^(\S+) \(\w+\) = (.*)$/gm)].map(([, key = '', value = '']) => [
@@ -146,8 +134,7 @@ export class RealMember extends Process implements Member {
     )
   }
   async linksUp(): Promise<readonly Link[]> {
-    const args = nsenterArgs(this.child?.pid, 'corosync-cfgtool', '-n')
-    const { stdout } = spawnSync('nsenter', args, { timeout: 3000, encoding: 'utf8' })
+    const stdout = this.#tool(3000, 'corosync-cfgtool', '-n')?.stdout ?? ''
     return stdout.split(/^nodeid: /m).flatMap(part =>
       [...part.matchAll(/LINK: (\d).* connected/g)].map(([, link]) => ({
         node: Number.parseInt(part, 10),
@@ -157,49 +144,35 @@ export class RealMember extends Process implements Member {
   }
   /** Runs a tool on this node, and returns whether it succeeded. */
   async #ask(...command: readonly string[]): Promise<boolean> {
-    try {
-      execFileSync('nsenter', nsenterArgs(this.child?.pid, ...command), {
-        timeout: 5000,
-        stdio: 'ignore',
-      })
-      return true
-    } catch {
-      return false
-    }
+    return this.#tool(5000, ...command)?.status === 0
+  }
+  /** Runs a tool in the namespaces of the daemon, unless that is down. */
+  #tool(timeout: number, ...command: readonly string[]): SpawnSyncReturns<string> | undefined {
+    if (!this.up()) return undefined
+    return spawnSync('nsenter', nsenterArgs(this.pid(), ...command), { timeout, encoding: 'utf8' })
   }
   /** corosync's log file, across restarts, with timestamps in UTC. */
   log(): string {
-    return read(path.join(this.#folder, 'log/corosync.log'))
+    return textOf(path.join(this.folder, 'log/corosync.log'))
   }
 
   async see(): Promise<QuorumView | undefined> {
-    if (!this.up()) return undefined
-    try {
-      const args = nsenterArgs(this.child?.pid, 'corosync-quorumtool', '-s')
-      // Its exit status is that of the quorum.
-      const text = execFileSync('nsenter', args, { timeout: 3000, stdio: ['ignore', 'pipe', 'ignore'] }).toString()
-      return readQuorumtool(text)
-    } catch (error) {
-      const { stdout } = error as { stdout?: Buffer }
-      return stdout && stdout.length > 0 ? readQuorumtool(stdout.toString()) : undefined
-    }
+    // Its exit status is that of the quorum, so only its output counts.
+    return readQuorumtool(this.#tool(3000, 'corosync-quorumtool', '-s')?.stdout ?? '')
   }
 
   async person(group: string): Promise<RecordingClient> {
-    return libcpgClient(this.node, this.child?.pid ?? 0, group)
+    return libcpgClient(this.node, this.pid(), group)
   }
 
   /** Registers a quorum device on this node, which always or never casts its vote. */
-  device(name: string, votes: 'always' | 'never'): ChildProcess {
-    const command = nsenterArgs(this.child?.pid, 'python3', deviceProgram, name, votes)
-    const out = openSync(path.join(this.#folder, 'device'), 'a')
-    const child = spawn('nsenter', command, { stdio: ['ignore', out, out] })
-    closeSync(out)
-    return child
+  device(name: string, votes: 'always' | 'never'): Daemon {
+    const command = nsenterArgs(this.pid(), 'python3', deviceProgram, name, votes)
+    return new Daemon().run(['nsenter', ...command], path.join(this.folder, 'device'))
   }
 
   complaints(): readonly string[] {
-    return [read(path.join(this.#folder, 'output')), this.log()]
+    return [textOf(path.join(this.folder, 'output')), this.log()]
       .join('\n')
       .split('\n')
       .filter(line => errorPattern.test(line) && !harmlessPattern.test(line))
@@ -217,45 +190,26 @@ export interface MusterOptions {
 }
 
 /** `muster node` in a network namespace of its own. */
-export class MusterMember extends Process implements Member {
+export class MusterMember extends NodeDaemon implements Member {
   readonly real = false
-  readonly node: number
-  readonly #network: Network
-  readonly #folder: string
-  readonly #conf: string
-  readonly #cli: string
   readonly #options: MusterOptions
 
-  constructor(node: number, network: Network, folder: string, conf: string, cli: string, options: MusterOptions) {
-    super()
-    this.node = node
-    this.#network = network
-    this.#folder = path.join(folder, `muster${node}`)
-    this.#conf = conf
-    this.#cli = cli
+  constructor(node: number, network: Network, folder: string, conf: string, options: MusterOptions) {
+    super(node, network, folder, conf)
     this.#options = options
-    mkdirSync(this.#folder, { recursive: true })
   }
 
   start(): void {
-    const { node } = this
-    const command = [
+    const { likeCorosync, corosyncIpc, recorded, views } = this.#options
+    this.launch([
       process.execPath,
-      this.#cli,
-      'node',
-      '--config',
-      this.#conf,
-      '--id',
-      String(node),
-      '--state',
-      this.#folder,
-      ...(this.#options.likeCorosync ? ['--promises', 'corosync31'] : []),
-      ...(this.#options.corosyncIpc ? ['--corosync-ipc'] : []),
-      ...(this.#options.recorded ? ['--trace', this.traceFile()] : []),
-      ...(this.#options.views === undefined ? [] : ['--views', this.#options.views.group]),
-      ...(this.#options.views === undefined ? [] : ['--view-nodes', this.#options.views.nodes.join(',')]),
-    ]
-    this.run('ip', ['netns', 'exec', this.#network.of(node), ...command], path.join(this.#folder, 'output'))
+      mainProgram,
+      ...daemonArgs('node', this.conf, this.node, this.folder),
+      ...(likeCorosync ? ['--promises', 'corosync31'] : []),
+      ...(corosyncIpc ? ['--corosync-ipc'] : []),
+      ...(recorded ? ['--trace', this.traceFile()] : []),
+      ...(views ? ['--views', views.group, '--view-nodes', views.nodes.join(',')] : []),
+    ])
   }
 
   async see(): Promise<QuorumView | undefined> {
@@ -307,19 +261,19 @@ export class MusterMember extends Process implements Member {
   }
   /** The trace of all incarnations, if the node is `recorded`. */
   traceFile(): string {
-    return path.join(this.#folder, 'trace.jsonl')
+    return path.join(this.folder, 'trace.jsonl')
   }
 
   /** The path of the node's control socket. */
   socket(): string {
-    return controlPath(this.#folder)
+    return controlPath(this.folder)
   }
   person(group: string): Promise<RecordingClient> {
     return controlSocketClient(this.node, this.socket(), group)
   }
 
   log(): string {
-    return read(path.join(this.#folder, 'output'))
+    return textOf(path.join(this.folder, 'output'))
   }
 
   complaints(): readonly string[] {
@@ -348,7 +302,8 @@ function readQuorumtool(text: string): QuorumView | undefined {
   }
 }
 
-function read(file: string): string {
+/** The text of a file; empty if it cannot be read. */
+export function textOf(file: string): string {
   try {
     return readFileSync(file, 'utf8')
   } catch {

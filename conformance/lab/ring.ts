@@ -2,10 +2,19 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { Model } from '../../src/formats/knet/compression.ts'
 import type { Crypto } from '../../src/formats/knet/crypto.ts'
-import { type Member, MusterMember, type MusterOptions, type QuorumView, RealMember } from './members.ts'
+import { confText } from '../../src/formats/print-conf.ts'
+import { until } from '../../src/launch/until.ts'
+import { sleep } from '../../src/runtime/host/timer.ts'
+import {
+  type Member,
+  MusterMember,
+  type MusterOptions,
+  memberSections,
+  type QuorumView,
+  RealMember,
+} from './members.ts'
 import { Network } from './network.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
@@ -42,9 +51,6 @@ export function describeTransport(knet: KnetSetup | undefined): string {
     .join(' ')
 }
 
-/** Counts the rings of this process, so that their namespaces get different names. */
-let rings = 0
-
 /** A cluster of corosync and Muster nodes in network namespaces, with fault injection. */
 export class Ring {
   readonly members: ReadonlyMap<number, Member>
@@ -75,25 +81,24 @@ export class Ring {
   ) {
     const all = [...real, ...muster].sort((a, b) => a - b)
     this.#groups = [all]
-    this.#network = new Network(`mst${process.pid}${String.fromCharCode(97 + (rings++ % 26))}`, all, knet?.links)
+    this.#network = new Network(all, knet?.links)
     this.#folder = mkdtempSync(path.join(os.tmpdir(), 'muster-live-'))
     const folder = this.#folder
     this.#conf = path.join(folder, 'corosync.conf')
     this.#keyfile = path.join(folder, 'authkey')
     this.#knet = knet
     if (knet) this.#newKey()
-    this.#confOf = one => confOf(all, this.#network, transportOf(this.#knet, this.#keyfile), { token, debug, ...one })
+    this.#confOf = one => confOf(all, this.#network, this.#keyfile, { token, debug, ...one, knet: this.#knet })
     this.configure(setup)
     writeFileSync(path.join(folder, 'resolv'), '')
     const hosts = all.map(node => `${this.#network.address(node)} n${node}\n`)
     writeFileSync(path.join(folder, 'hosts'), ['127.0.0.1 localhost\n', ...hosts].join(''))
-    const cli = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
     const views = group === undefined ? {} : { views: { group, nodes: muster } }
     const members = [
       ...real.map(node => new RealMember(node, this.#network, folder, this.#conf)),
       ...muster.map(
         node =>
-          new MusterMember(node, this.#network, folder, this.#conf, cli, {
+          new MusterMember(node, this.#network, folder, this.#conf, {
             likeCorosync,
             recorded,
             corosyncIpc,
@@ -148,9 +153,8 @@ export class Ring {
    * Waits until the membership of each running node is its partition, and returns the views. Votes are not compared. After the timeout,
    * nodes with another membership are omitted.
    */
-  async parted(): Promise<ReadonlyMap<number, QuorumView>> {
-    const deadline = Date.now() + timeoutMs
-    for (;;) {
+  parted(): Promise<ReadonlyMap<number, QuorumView>> {
+    const observe = async (): Promise<ReadonlyMap<number, QuorumView>> => {
       const seen = new Map<number, QuorumView>()
       for (const group of this.#groups)
         for (const node of group) {
@@ -158,24 +162,21 @@ export class Ring {
           const side = group.filter(other => this.of(other).up()).sort((a, b) => a - b)
           if (one?.members.join() === side.join()) seen.set(node, one)
         }
-      const up = [...this.members.values()].filter(one => one.up()).length
-      if (seen.size === up || Date.now() > deadline) return seen
-      await new Promise(resolve => setTimeout(resolve, 100))
+      return seen
     }
+    return until(observe, timeoutMs, 100, seen => seen.size === this.#running())
   }
 
   /** Like `parted`, but also waits until no new ring has formed for `quietMs`. Returns `undefined` after the timeout. */
-  async stable(quietMs: number): Promise<ReadonlyMap<number, QuorumView> | undefined> {
-    const deadline = Date.now() + timeoutMs
-    for (;;) {
+  stable(quietMs: number): Promise<ReadonlyMap<number, QuorumView> | undefined> {
+    const observe = async (): Promise<ReadonlyMap<number, QuorumView> | undefined> => {
       const before = await this.parted()
-      await new Promise(resolve => setTimeout(resolve, quietMs))
+      await sleep(quietMs)
       const after = await this.parted()
-      const up = [...this.members.values()].filter(one => one.up()).length
       const same = [...after].every(([node, { ring }]) => before.get(node)?.ring === ring)
-      if (same && after.size === up) return after
-      if (Date.now() > deadline) return undefined
+      return same && after.size === this.#running() ? after : undefined
     }
+    return until(observe, timeoutMs, 0)
   }
 
   /**
@@ -183,13 +184,17 @@ export class Ring {
    * timeout, returns the differences and the end of each node's log.
    */
   async settled(paused: ReadonlySet<number> = new Set()): Promise<string[]> {
-    const deadline = Date.now() + timeoutMs
-    for (;;) {
-      const found = await this.#differences(paused)
-      if (found.length === 0) return found
-      if (Date.now() > deadline) return [...found, ...this.#logTails()]
-      await new Promise(resolve => setTimeout(resolve, 150))
-    }
+    const found = await until(
+      () => this.#differences(paused),
+      timeoutMs,
+      150,
+      all => all.length === 0,
+    )
+    return found.length === 0 ? found : [...found, ...this.#logTails()]
+  }
+
+  #running(): number {
+    return [...this.members.values()].filter(one => one.up()).length
   }
 
   #logTails(): string[] {
@@ -227,8 +232,7 @@ export class Ring {
   async close(): Promise<void> {
     for (const one of this.members.values()) {
       one.signal('SIGCONT')
-      one.signal('SIGKILL')
-      await one.gone()
+      await one.stop()
     }
     this.#network.remove()
     if (process.env.MUSTER_KEEP === undefined) rmSync(this.#folder, { recursive: true, force: true })
@@ -240,53 +244,34 @@ function text({ ring, quorate, expected, total, quorum }: QuorumView): string {
   return `ring ${ring}, ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} votes, quorum ${quorum}`
 }
 
-/** Lines for the section `totem`. */
-function transportOf(knet: KnetSetup | undefined, keyfile: string): string[] {
-  const { cipher, hash } = knet ?? plain
-  return [
-    `transport: ${knet ? 'knet' : 'udpu'}`,
-    `crypto_cipher: ${cipher}`,
-    `crypto_hash: ${hash}`,
-    ...(knet ? [`keyfile: ${keyfile}`] : []),
-    ...(knet?.mode ? [`link_mode: ${knet.mode}`] : []),
-    ...(knet?.compression ? [`knet_compression_model: ${knet.compression}`] : []),
-  ]
-}
-
 function confOf(
-  nodes: readonly number[],
+  ids: readonly number[],
   network: Network,
-  transport: readonly string[],
-  { token, debug, quorum = [], votes }: RingOptions & { readonly token: number },
+  keyfile: string,
+  { knet, token, debug, quorum = [], votes }: RingOptions,
 ): string {
-  const list = nodes.map(node => {
-    const own = votes?.get(node)
-    const weight = own === undefined ? '' : `    quorum_votes: ${own}\n`
-    const addresses = network.links.map(link => `    ring${link}_addr: ${network.address(node, link)}\n`)
-    return `  node {\n${addresses.join('')}    name: n${node}\n    nodeid: ${node}\n${weight}  }\n`
+  const { cipher, hash } = knet ?? plain
+  const totem = {
+    cluster_name: 'muster',
+    transport: knet ? 'knet' : 'udpu',
+    crypto_cipher: cipher,
+    crypto_hash: hash,
+    keyfile: knet && keyfile,
+    link_mode: knet?.mode,
+    knet_compression_model: knet?.compression,
+    token,
+    token_coefficient: 0,
+  }
+  const nodes = ids.map(id => ({
+    ...Object.fromEntries(network.links.map(link => [`ring${link}_addr`, network.address(id, link)])),
+    name: `n${id}`,
+    nodeid: id,
+    quorum_votes: votes?.get(id),
+  }))
+  return confText({
+    totem,
+    nodes,
+    inQuorum: quorum,
+    more: memberSections({ debug: debug ? 'on' : 'off', timestamp: 'hires' }),
   })
-  return `totem {
-  version: 2
-  cluster_name: muster
-  ${transport.join('\n  ')}
-  token: ${token}
-  token_coefficient: 0
-}
-nodelist {
-${list.join('')}}
-quorum {
-  provider: corosync_votequorum
-${quorum.map(line => `  ${line}\n`).join('')}}
-system {
-  sched_rr: no
-}
-logging {
-  to_stderr: no
-  to_syslog: no
-  to_logfile: yes
-  logfile: /var/log/corosync/corosync.log
-  debug: ${debug ? 'on' : 'off'}
-  timestamp: hires
-}
-`
 }

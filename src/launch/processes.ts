@@ -1,14 +1,17 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import type { NodeId } from '../core/machine.ts'
 import { ask, controlPath, Refusal } from '../runtime/control/control.ts'
+import { mainProgram } from '../runtime/resources/agents/shipped.ts'
 import type { Json } from '../trace/values.ts'
+import { daemonArgs } from './daemon.ts'
+import { until } from './until.ts'
 
 export interface ProcessOptions {
   readonly id: NodeId
   /** The command to run. The default, `node`, is a ring node or a booth member. */
   readonly verb?: 'node' | 'satellite'
-  /** The path of the command line's main file. */
-  readonly cli: string
+  /** Replaces the main file of the command line. */
+  readonly cli?: string
   readonly config: string
   readonly folder: string
   readonly trace?: string
@@ -31,7 +34,7 @@ export interface ProcessOptions {
 /** One node in a process of its own, which may be killed and started again. */
 export interface NodeProcess {
   readonly id: NodeId
-  /** Resolves when the node untilReady on its control socket; rejects when it ended instead, or after `startLimit`. */
+  /** Resolves when the node answers on its control socket; rejects when it ended instead, or after `startLimit`. */
   readonly start: () => Promise<void>
   /** Sends SIGKILL, and resolves when the process has exited. */
   readonly kill: () => Promise<void>
@@ -64,7 +67,7 @@ const defaultStopLimit = 5_000
 const bootTime = 1_000
 
 export function nodeProcess(options: ProcessOptions): NodeProcess {
-  const { id, cli, config, folder, trace, seed, more = [], startLimit = 30_000 } = options
+  const { id, cli = mainProgram, config, folder, trace, seed, more = [], startLimit = 30_000 } = options
   const { stopLimit = defaultStopLimit, rebooted } = options
   const socket = controlPath(folder)
   const surprises: string[] = []
@@ -77,8 +80,8 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
 
   function launch(): ChildProcess {
     expected = false
-    const named = ['--config', config, '--id', id, '--state', folder, '--seed', seed + incarnations++]
-    const args = [options.verb ?? 'node', ...named, ...(trace === undefined ? [] : ['--trace', trace]), ...more]
+    const named = [...daemonArgs(options.verb ?? 'node', config, id, folder), '--seed', seed + incarnations++]
+    const args = [...named, ...(trace === undefined ? [] : ['--trace', trace]), ...more]
     // The IPC channel closes when this process exits, for any reason. The node then exits too.
     const made = spawn(process.execPath, [cli, ...args.map(String)], { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
     let rest = ''
@@ -114,17 +117,15 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
   }
 
   async function untilReady(): Promise<void> {
-    const until = performance.now() + startLimit
-    while (performance.now() < until) {
+    const answers = (): Promise<boolean> => {
       if (!child) throw new Error(surprises.at(-1) ?? `node ${id} exited`)
-      try {
-        await ask(socket, { do: 'status' }, 1000)
-        return
-      } catch {
-        await new Promise(resolve => setTimeout(resolve, 20))
-      }
+      return ask(socket, { do: 'status' }, 1000).then(
+        () => true,
+        () => false,
+      )
     }
-    throw new Timeout(`node ${id} did not start within ${startLimit / 1000} s`)
+    if (!(await until(answers, startLimit, 20)))
+      throw new Timeout(`node ${id} did not start within ${startLimit / 1000} s`)
   }
 
   return {

@@ -1,4 +1,4 @@
-import type { Exit } from './command.ts'
+import type { Exit } from '../command.ts'
 import type { Host } from './host.ts'
 
 /** A cluster stack, as an operator uses it. Paths are those on the host. */
@@ -35,7 +35,7 @@ export interface Status {
   readonly failed: readonly string[]
 }
 
-export interface Conformance {
+interface Conformance {
   readonly verdict: 'accepted' | 'rejected' | 'undetermined'
   readonly report: string
 }

@@ -3,16 +3,35 @@ import path from 'node:path'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
-import { startSyslog } from '../../lab/hosts/syslog.ts'
 import { Cluster } from '../services/cluster.ts'
 import { downtime } from '../services/history.ts'
 import { configuration, faults, withAllReports } from './faults.ts'
-import { collect } from './reports.ts'
+
+/** Where Debian's package sosreport is unpacked, if it is not installed. */
+const sos = process.env.MUSTER_SOS ?? ''
+
+/** Each leaves one tarball in the current folder. They run inside the host, and so collect its /var and its /etc/corosync. */
+const collectors: Readonly<Record<string, string>> = {
+  '/usr/sbin/crm_report': 'crm_report --single-node --from "$1" $PWD/crm_report',
+  '/usr/sbin/crm': 'mkdir -p /var/log/crmsh /var/cache/crm; crm report -S -f "$1" $PWD/crm-report',
+  [`${sos}/usr/bin/sos`]: `: >/run/sos.conf; PYTHONPATH="$2/usr/lib/python3/dist-packages" python3 "$2/usr/bin/sos" report --batch \\
+    --config-file /run/sos.conf --tmp-dir $PWD --only-plugins pacemaker,corosync,logs`,
+}
+
+/** Collects a host's support archives in /var/log/reports: crm_report's, or those of all tools that are installed. */
+async function collect(host: Host, since: Date, which: 'first' | 'all'): Promise<void> {
+  const from = since.toISOString().replace('T', ' ').slice(0, 19)
+  const scripts = Object.entries(collectors).flatMap(([program, script]) => (existsSync(program) ? script : []))
+  // Not in /var/log from the start, where the next tool would search them for logs.
+  for (const script of which === 'all' ? scripts : scripts.slice(0, 1))
+    await host.shell(`mkdir -p /run/reports; cd /run/reports; ${script}`, from, sos)
+  await host.shell('mkdir /var/log/reports; cp /run/reports/*.tar.*z /run/reports/*.tar.bz2 /var/log/reports || :')
+}
 
 /** Seconds without each resource, as the observer outside the cluster saw them. */
 export type Observed = Readonly<Record<string, number | undefined>>
 
-const logging = 'to_syslog: yes\nto_logfile: yes\nlogfile: /var/log/corosync/corosync.log\ntimestamp: on'
+const logging = { to_syslog: 'yes', to_logfile: 'yes', logfile: '/var/log/corosync/corosync.log', timestamp: 'on' }
 
 /**
  * Injects a fault into a new cluster in FOLDER/lab, and saves what an operator would have: FOLDER/HOST/ with the system log and the
@@ -22,7 +41,7 @@ export async function record(fault: string, stack: Stack, folder: string): Promi
   const lab = new Lab(path.join(folder, 'lab'), 3)
   const since = new Date(Date.now() - 60_000)
   try {
-    lab.write('etc/corosync.conf', corosyncConf(lab.hosts).replace('to_stderr: yes\nto_syslog: no', logging))
+    lab.write('etc/corosync.conf', corosyncConf(lab.hosts, logging))
     const c = new Cluster(lab, withSyslog(stack))
     await c.up(configuration())
     await c.active('db', c.last)
@@ -72,4 +91,25 @@ function save(host: Host, folder: string): void {
   ]
   for (const file of files.map(one => host.disk(one)).filter(existsSync))
     cpSync(file, path.join(folder, path.basename(file)), { recursive: true })
+}
+
+/** Writes each message as syslogd does: without its priority, and with the host's name after the time. */
+const syslogd = `
+import socket
+log = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+log.bind('/dev/log')
+with open('/var/log/messages', 'ab', buffering=0) as file:
+    while True:
+        line = log.recv(65536).partition(b'>')[2].rstrip(b'\\0\\n')
+        file.write(b'%s %s%s\\n' % (line[:15], socket.gethostname().encode(), line[15:]))
+`
+
+/** Gives a running host /var/log/messages. For /dev/log it gets a /dev of its own. */
+async function startSyslog(host: Host): Promise<void> {
+  await host.shell(`mkdir -p /run/dev/shm
+    cd /dev; cp -a null zero full random urandom fd stdin stdout stderr /run/dev
+    mount --bind /dev/shm /run/dev/shm
+    mount --rbind /run/dev /dev`)
+  await host.daemon('syslogd', 'python3', '-c', syslogd)
+  await host.shell("timeout 60 sh -c 'until [ -S /dev/log ]; do sleep 0.1; done'; chmod 666 /dev/log")
 }

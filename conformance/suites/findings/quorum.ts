@@ -156,7 +156,7 @@ export function deviceLost(token: number): Promise<Attempt> {
     const device = first instanceof RealMember ? first.device('Qdevice', 'always') : undefined
     await pause(1000 + token)
     const alone = await ring.parted()
-    device?.kill()
+    device?.signal('SIGTERM')
     await pause(2500)
     const without = await ring.parted()
     ring.of(2).start()
@@ -183,7 +183,7 @@ export function deviceUnreachedTwice(token: number): Promise<Attempt> {
       return ring.parted()
     }
     const loses = async (node: number, device: ReturnType<typeof voting>) => {
-      device?.kill()
+      device?.signal('SIGTERM')
       await pause(300)
       voting(node, 'never')
       return settled()

@@ -2,7 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { RealMember } from '../../lab/members.ts'
+import { confText } from '../../../src/formats/print-conf.ts'
+import { until } from '../../../src/launch/until.ts'
+import { sleep } from '../../../src/runtime/host/timer.ts'
+import { memberSections, RealMember } from '../../lab/members.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { Network } from '../../lab/network.ts'
 import { quorumCluster } from '../quorum/cluster.ts'
@@ -23,7 +26,7 @@ export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   const missing = missingForRing()
   if (missing !== undefined) return skipped(suite, missing)
   const slots = Array.from({ length: parallelism }, (_, i) => i + 1)
-  const network = new Network(`mso${process.pid}`, slots)
+  const network = new Network(slots)
   const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-options-'))
   const failures: { name: string; lines: string[] }[] = []
   const queue = [...cases]
@@ -50,18 +53,17 @@ function confOf(
   { nodes, quorum, votes = [], totem = ['token: 300', 'token_coefficient: 0'] }: Case,
   address: string,
 ): string {
-  const list = Array.from({ length: nodes }, (_, i) => {
-    const id = i + 1
-    const own = votes[i] === undefined ? '' : `    quorum_votes: ${votes[i]}\n`
-    return `  node {\n    ring0_addr: ${id === 2 ? address : `10.99.${id}.2`}\n    nodeid: ${id}\n${own}  }\n`
+  return confText({
+    totem: { transport: 'udpu' },
+    inTotem: [...totem, 'crypto_cipher: none', 'crypto_hash: none'],
+    more: memberSections({ debug: 'on' }),
+    inQuorum: quorum,
+    nodes: Array.from({ length: nodes }, (_, i) => ({
+      ring0_addr: i === 1 ? address : `10.99.${i + 1}.2`,
+      nodeid: i + 1,
+      quorum_votes: votes[i],
+    })),
   })
-  return [
-    `totem {\n  version: 2\n  transport: udpu\n  ${totem.join('\n  ')}\n  crypto_cipher: none\n  crypto_hash: none\n}\n`,
-    `nodelist {\n${list.join('')}}\n`,
-    `quorum {\n  provider: corosync_votequorum\n${quorum.map(line => `  ${line}\n`).join('')}}\n`,
-    'system {\n  sched_rr: no\n}\n',
-    'logging {\n  to_stderr: no\n  to_syslog: no\n  to_logfile: yes\n  logfile: /var/log/corosync/corosync.log\n  debug: on\n}\n',
-  ].join('')
 }
 
 /** Pairs corosync's option names with the fields of Muster's parser. */
@@ -91,25 +93,24 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
   const member = new RealMember(slot, network, own, conf)
   member.start()
   try {
-    const until = Date.now() + timeoutMs
-    for (;;) {
-      await new Promise(resolve => setTimeout(resolve, 100))
-      if (!member.up()) return refused
-      const seen = await member.see()
-      if (seen && seen.members.length > 0) {
-        // The tie-breaker list appears only in the log. No node has the id 0.
-        const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
-        const values = member.values('runtime.config.totem.')
-        return [
-          formatStatus({ ...seen, listed: listed.filter(id => id > 0) }),
-          ...timers.map(([key]) => `${key} ${values.get(key)}`),
-        ].join(', ')
-      }
-      if (Date.now() > until) return 'does not answer'
-    }
+    await sleep(100)
+    const seen = await until(
+      () => member.see(),
+      timeoutMs,
+      100,
+      one => !member.up() || Boolean(one?.members.length),
+    )
+    if (!member.up()) return refused
+    if (!seen?.members.length) return 'does not answer'
+    // The tie-breaker list appears only in the log. No node has the id 0.
+    const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
+    const values = member.values('runtime.config.totem.')
+    return [
+      formatStatus({ ...seen, listed: listed.filter(id => id > 0) }),
+      ...timers.map(([key]) => `${key} ${values.get(key)}`),
+    ].join(', ')
   } finally {
-    member.signal('SIGKILL')
-    await member.gone()
+    await member.stop()
   }
 }
 

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { printCorosyncConf } from '../../../src/formats/print-conf.ts'
+import { confText, printCorosyncConf } from '../../../src/formats/print-conf.ts'
 import { onLoopback } from '../../../src/launch/cluster.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
+import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
-import { loadSpecs, packageRoot } from '../../../src/specs/load.ts'
+import { loadSpecs } from '../../../src/specs/load.ts'
 import type { Json } from '../../../src/trace/values.ts'
 import { conform } from '../../checker/traces/conform.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
@@ -40,7 +40,7 @@ export interface Snapshot extends ResourcesStatus {
   readonly is: (node: string) => string | undefined
 }
 
-export interface NodesOptions {
+interface NodesOptions {
   readonly folder: string
   /** Nodes have the addresses 127.95.NET.1 to 4. */
   readonly net: number
@@ -75,7 +75,6 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
       folder: path.join(folder, `node-${i + 1}`),
       trace: trace(i + 1),
       seed: i + 1,
-      cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
       more: ['--cib', file],
       startLimit: 120_000,
       stopLimit: 30_000,
@@ -106,14 +105,8 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
       list(listed)
       for (const one of first) await one.ask({ do: 'reload' })
     },
-    until: async holds => {
-      for (const end = performance.now() + timeoutMs; performance.now() < end; await sleep(50)) {
-        // The queried node may be fenced at this moment.
-        const seen = await now().catch(() => undefined)
-        if (seen && holds(seen)) return true
-      }
-      return false
-    },
+    // The queried node may be fenced at this moment.
+    until: holds => until(() => now().then(holds, () => false), timeoutMs),
     logged: what => log.some(line => what.test(line)),
     surprises: () => nodes.flatMap(one => one.surprises()),
     stop: async () => void (await Promise.all(nodes.map(one => one.stop()))),
@@ -126,10 +119,10 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
 }
 
 async function corosyncConf(net: number): Promise<CorosyncConf> {
-  const node = (name: string, i: number) =>
-    `node {\nnodeid: ${i + 1}\nname: ${name}\nring0_addr: 127.95.${net}.${i + 1}\n}`
-  const text = `totem {\nversion: 2\ntransport: udpu\ntoken: ${Number(process.env.MUSTER_TOKEN ?? 2000)}\ntoken_coefficient: 0\n}
-nodelist {\n${all.map(node).join('\n')}\n}\nquorum {\nprovider: corosync_votequorum\n}\n`
+  const text = confText({
+    totem: { transport: 'udpu', token: Number(process.env.MUSTER_TOKEN ?? 2000), token_coefficient: 0 },
+    nodes: all.map((name, i) => ({ nodeid: i + 1, name, ring0_addr: `127.95.${net}.${i + 1}` })),
+  })
   const { conf } = readCorosyncConf(text, 'corosync.conf')
   if (!conf) throw new Error('the configuration has errors')
   return onLoopback(conf)

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { controlPath } from '../../../src/runtime/control/control.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
-import { anyNetwork, confText, type FleetConf } from './conf.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
+import { anyNetwork, type FleetConf, fleetConfText } from './conf.ts'
 
 /** The files and ring nodes of a cluster with satellites. Nothing is started yet. */
 export interface Fleet {
@@ -22,7 +22,7 @@ export interface Fleet {
   readonly adopted: ReadonlyMap<number, { readonly parent: number; readonly at: number }>
 }
 
-export interface FleetOptions extends FleetConf {
+interface FleetOptions extends FleetConf {
   readonly folder: string
   readonly traces?: boolean
   /** In place of the command line's main file. */
@@ -32,12 +32,10 @@ export interface FleetOptions extends FleetConf {
   readonly log?: (node: number, line: string) => void
 }
 
-export const muster = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
-
 export function createFleet(options: FleetOptions): Fleet {
-  const { folder, ring, traces, cli = muster, more = [] } = options
+  const { folder, ring, traces, cli = mainProgram, more = [] } = options
   const [config, key, network] = [path.join(folder, 'corosync.conf'), path.join(folder, 'key'), anyNetwork()]
-  const rewrite = (conf: FleetConf) => writeFileSync(config, confText(conf, network, key))
+  const rewrite = (conf: FleetConf) => writeFileSync(config, fleetConfText(conf, network, key))
   const folderOf = (node: number) => path.join(folder, String(node))
   const rings = new Map<string, { readonly members: number; readonly at: number }>()
   const adopted = new Map<number, { readonly parent: number; readonly at: number }>()

@@ -18,7 +18,7 @@ import type { ViewStatus } from '../../runtime/groups/view-status.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { printFaults, randomFaults, readFaults, type ScriptedFault } from '../../simulate/fault-script.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
-import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
+import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
 import { viewMembers } from './view-members.ts'
 
@@ -41,7 +41,7 @@ export interface ClusterOptions {
 }
 
 /** The result of a run, or the reason why there was none. */
-export type ClusterResult =
+type ClusterResult =
   /** `why` is the text for the user: the rendered diagnostics, or the problem with the folder. */
   | { readonly kind: 'refused'; readonly diagnostics: readonly Diagnostic[]; readonly why: string }
   /** A node did not start or answer in time, so nothing was checked. */
@@ -75,7 +75,7 @@ export async function run(options: ClusterOptions): Promise<number> {
   return exitCode(result)
 }
 
-export function exitCode(result: ClusterResult & { readonly kind: 'ran' }): number {
+function exitCode(result: ClusterResult & { readonly kind: 'ran' }): number {
   return result.run.surprises.length > 0 ? 1 : exitCodes[result.judgement.judgement]
 }
 
@@ -98,13 +98,11 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
     return { kind: 'refused', diagnostics: [], why: `muster cluster: ${directory.wrong}\n` }
   const repeat = repeatCommand(options, seed)
   progress(`reproduce: ${repeat}`)
-  const cli = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const ran = await runProcesses({
     conf,
     acts: planned.acts,
     seed,
     folder: directory,
-    cli,
     progress,
     ...(options.views !== undefined && withViews(options.views, progress)),
     ...(options.cib !== undefined && { cib: options.cib }),

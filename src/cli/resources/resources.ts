@@ -1,8 +1,7 @@
 import { shellWord } from '../../core/shell.ts'
 import { readBoolean } from '../../formats/cib/data-types.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
-import { fenceHistoryText } from '../../report/fence-history-text.ts'
-import { resourcesLine, resourcesText } from '../../report/resources-text.ts'
+import { fenceHistoryText, resourcesLine, resourcesText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import { printableName, value } from '../../runtime/protocol/cib-requests.ts'
@@ -58,7 +57,7 @@ type Action = keyof typeof takes
 type ChangeAction = Exclude<Action, 'none' | 'watch' | 'fenceHistory'>
 
 /** The value of an action's option is its argument, or `true` if it has none. */
-export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
+interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
   readonly state: string
   readonly node?: string
   readonly resource?: string

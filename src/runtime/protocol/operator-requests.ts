@@ -5,7 +5,7 @@ const editActions = [
   ...['move', 'ban', 'clear', 'enable', 'disable', 'set', 'meta', 'utilization'],
   ...['attribute', 'property', 'standby', 'online', 'maintenance-on', 'maintenance-off'],
 ] as const
-export type EditAction = (typeof editActions)[number]
+type EditAction = (typeof editActions)[number]
 
 const action: Field<EditAction> = {
   expected: `one of ${editActions.join(', ')}`,
