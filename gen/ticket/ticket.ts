@@ -1360,7 +1360,7 @@ function onRejectedInCandidate(
         x.become(315, 'Follower')
         state.votedFor = x.wrote(316, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:191:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:197:9', 0))
       }
       break matched
     }
@@ -1370,7 +1370,7 @@ function onRejectedInCandidate(
 
 /**
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:198)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:204)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
@@ -1379,13 +1379,13 @@ function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): 
     317,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
   )) return x.refuse(317)
-  if (!x.asked(318, x.left('spec/ticket/election.mu:201:10', expires) > 0)) return x.refuse(318) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:202:12'))
+  if (!x.asked(318, x.left('spec/ticket/election.mu:207:10', expires) > 0)) return x.refuse(318) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:208:12'))
   state.lastOwned = x.wrote(319, state.term)
   sendHeartbeat(x)
 }
 
-/** spec/ticket/election.mu:228 */
+/** spec/ticket/election.mu:234 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
   if (x.asked(320, !isSite(x))) {
@@ -1401,7 +1401,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '184:18'), 'spec/ticket/election.mu:242:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '184:18'), 'spec/ticket/election.mu:248:9'))
     }
     if (x.asked(325, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -2048,11 +2048,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/election.mu:209 */
+/** spec/ticket/election.mu:215 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:212:17', commit)
+  const waits = x.left('spec/ticket/election.mu:218:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -2069,7 +2069,7 @@ function win(x: TicketWork): void {
   state.committed = x.wrote(144, state.term)
   state.lastOwned = x.wrote(145, state.term)
   if (x.asked(146, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:222:19'))
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:228:19'))
   }
   x.arm(
     expires,
@@ -2078,14 +2078,14 @@ function win(x: TicketWork): void {
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:223:71'),
+                int(2 * config.expire, 'spec/ticket/election.mu:229:71'),
                 config.drift,
-                'spec/ticket/election.mu:223:71',
+                'spec/ticket/election.mu:229:71',
               ),
-            'spec/ticket/election.mu:223:55',
+            'spec/ticket/election.mu:229:55',
           )
         : config.expire,
-      'spec/ticket/election.mu:223:5',
+      'spec/ticket/election.mu:229:5',
     ),
   )
   sendHeartbeat(x)
@@ -2646,13 +2646,13 @@ const sites: readonly Site[] = [
   /* 137 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 126, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
   /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 127, column: 5, text: 'become Follower', field: 'phase' },
   /* 139 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 129, column: 8, text: 'self in config.sites' },
-  /* 140 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 215, column: 8, text: 'votesOncePerTerm()' },
-  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 216, column: 5, text: 'become Leader', field: 'phase' },
-  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 218, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 219, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 220, column: 5, text: 'committed := term', field: 'committed' },
-  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 221, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 146 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 222, column: 8, text: 'not safe' },
+  /* 140 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 221, column: 8, text: 'votesOncePerTerm()' },
+  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 222, column: 5, text: 'become Leader', field: 'phase' },
+  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 224, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 225, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 226, column: 5, text: 'committed := term', field: 'committed' },
+  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 227, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 146 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 228, column: 8, text: 'not safe' },
   /* 147 */ { kind: 'assign', file, line: 319, column: 5, text: 'asked := Some(request)', field: 'asked' },
   /* 148 */ { kind: 'assign', file, line: 320, column: 5, text: 'acked := { self }', field: 'acked' },
   /* 149 */ { kind: 'assign', file, line: 321, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
@@ -2811,27 +2811,27 @@ const sites: readonly Site[] = [
   /* 302 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 143, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
   /* 303 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 153, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
   /* 304 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 165, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 305 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 166, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 306 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 167, column: 23, text: 'one == self' },
-  /* 307 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 168, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 308 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 173, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 309 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 174, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 310 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 177, column: 18, text: 'result == YouOutdated' },
-  /* 311 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 178, column: 9, text: 'become Init', field: 'phase' },
-  /* 312 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 180, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 313 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 182, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 314 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 184, column: 12, text: 'granted' },
-  /* 315 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 188, column: 9, text: 'become Follower', field: 'phase' },
-  /* 316 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 189, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 317 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 199, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 318 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 201, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 319 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 320 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 229, column: 8, text: 'not isSite()' },
-  /* 321 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 231, column: 15, text: 'isSilent()' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 233, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 237, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
-  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 238, column: 10, text: 'immediate' },
-  /* 325 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 10, text: 'phase != Candidate' },
+  /* 305 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 168, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 306 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 171, column: 23, text: 'one == self' },
+  /* 307 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 308 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 177, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 309 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 180, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 310 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 183, column: 18, text: 'result == YouOutdated' },
+  /* 311 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 184, column: 9, text: 'become Init', field: 'phase' },
+  /* 312 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 186, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 313 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 188, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 314 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 190, column: 12, text: 'granted' },
+  /* 315 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 194, column: 9, text: 'become Follower', field: 'phase' },
+  /* 316 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 195, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 317 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 205, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 318 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 207, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 319 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 209, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 320 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 235, column: 8, text: 'not isSite()' },
+  /* 321 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 237, column: 15, text: 'isSilent()' },
+  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 239, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 243, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
+  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 10, text: 'immediate' },
+  /* 325 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 250, column: 10, text: 'phase != Candidate' },
   /* 326 */ { kind: 'if', file, line: 304, column: 8, text: '2 * mine() > size(members())' },
   /* 327 */ { kind: 'if', file, line: 308, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
   /* 328 */ { kind: 'assign', file, line: 309, column: 9, text: 'committed := term', field: 'committed' },
@@ -2942,7 +2942,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: '6619fe9b7c9074631ddeb6a2c502e0b11cb9719491856721cbd71ec838f7f54e',
+  hash: '347d70e45d83d25da36f925a5b16da4bdf1780642f0334ce14b9ae9073afb6d9',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -162,15 +162,21 @@ part of Ticket {
 
   on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
     match owner {
-      _ where ignoresStaleRejections() and result == TermOutdated and theirs < term => ignore "the rejection answers an earlier request"
-      None where ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned => ignore "the ticket was granted again after that revoke"
+      _ where ignoresStaleRejections() and result == TermOutdated and theirs < term => {
+        ignore "the rejection answers an earlier request"
+      }
+      None where ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned => {
+        ignore "the ticket was granted again after that revoke"
+      }
       Some(one) where one == self => {
         when catchesUpOnTerm() and result == TermOutdated and theirs >= term
           else "the peer names this site as the owner"
         skipTo(theirs)
         campaign(reason)
       }
-      Some(one) where ignoresStaleRejections() and reason == StepDown and former == Some(one) => ignore "the peer has not yet received the release"
+      Some(one) where ignoresStaleRejections() and reason == StepDown and former == Some(one) => {
+        ignore "the peer has not yet received the release"
+      }
       Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "the peer has missed the revoke"
       // The minimum wait prevents a burst of elections during the last moments of a lease.
       Some(one) => follow(one, theirs, max(validFor, if rechecksSoon() then config.recheck else config.timeout), peer)

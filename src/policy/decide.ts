@@ -9,7 +9,7 @@
  * is its assigned node.
  */
 
-import { isLocal, relationsBefore as tiesBefore } from '../../gen/policy/graph/synapses.ts'
+import { isLocal, relationsBefore } from '../../gen/policy/graph/synapses.ts'
 import { schedule, type Transition } from '../../gen/policy/scheduler.ts'
 import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
 import { type GraphAction, printDot } from '../formats/cib/print-graph.ts'
@@ -51,7 +51,7 @@ export function dotText({ work, synapses, input }: Decision): string {
     shown.set(id, drawnName(id, work, input))
   }
   const edges = [...shown].flatMap(([next, to]) =>
-    tiesBefore(work, next).items.flatMap(tie => {
+    relationsBefore(work, next).items.flatMap(tie => {
       const waits = inGraph.get(next)?.has(tie.first) === true
       // An ordering that applies only on one node is drawn only if the later action waits for it.
       const idle = !shown.has(tie.first) || (isLocal(tie) && (inGraph.has(next) || tie.bonds.has('Room')))

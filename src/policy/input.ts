@@ -1,5 +1,5 @@
 import type { Cib } from '../../gen/policy/cib.ts'
-import { emptyContext as nobody } from '../../gen/policy/values.ts'
+import { emptyContext } from '../../gen/policy/values.ts'
 import { List, mapOf } from '../core/value.ts'
 import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
@@ -58,9 +58,12 @@ function namesIn(document: Document, resources: readonly Configured[]): Resource
   const tops = resources.flatMap(({ entry }, at) => (entry.parent === null ? [at] : []))
   const textOf = (at: number, sets: string, name: string): string | undefined => {
     const one = resources[at]
-    const own = textsOf(document, one?.element ?? within(document.configuration, 'rsc_defaults'), sets, nobody).get(
-      name,
-    )
+    const own = textsOf(
+      document,
+      one?.element ?? within(document.configuration, 'rsc_defaults'),
+      sets,
+      emptyContext,
+    ).get(name)
     return own ?? (one && textOf(one.entry.parent ?? -1, sets, name))
   }
   return {

@@ -1,6 +1,6 @@
 import { changeOf, type Match } from '../../gen/policy/actions/changes.ts'
 import type { Change } from '../../gen/policy/cib.ts'
-import { type About, holds, emptyContext as nobody, type Value } from '../../gen/policy/values.ts'
+import { type About, emptyContext, holds, type Value } from '../../gen/policy/values.ts'
 import { rec, type SortedMap } from '../core/value.ts'
 import { readMs, readNumber } from '../formats/cib/data-types.ts'
 import { digestOf } from '../formats/cib/digest.ts'
@@ -56,7 +56,7 @@ export function parametersIn(
     const configured = found?.configured ?? primitivesIn(resources).get(name)
     if (found || !configured) return found
     const parameters = new Map<string, string>()
-    const about = { ...nobody, attributes } as About
+    const about = { ...emptyContext, attributes } as About
     for (let at: Configured | undefined = configured; at; at = resources[at.entry.parent ?? -1])
       add(parameters, textsOf(document, at.element, 'instance_attributes', about))
     const made = { configured, parameters }
@@ -88,13 +88,20 @@ export function digestedParameters(
   { task, interval }: { readonly task: string; readonly interval: number },
   attributes: SortedMap<string, Value>,
 ): { readonly all: Texts; readonly more: Texts } {
-  const about = { ...nobody, class: entry.class, provider: entry.provider, type: entry.type, operation: task, interval }
+  const about = {
+    ...emptyContext,
+    class: entry.class,
+    provider: entry.provider,
+    type: entry.type,
+    operation: task,
+    interval,
+  }
   const [holder] = childrenOf(element, 'operations')
   const op = childrenOf(holder && resolved(document, holder), 'op').find(
     ({ attributes: a }) => a.name === task && (readMs(a.interval ?? '0') ?? 0) === interval,
   )
   const all = new Map(own)
-  const more = textsOf(document, op, 'instance_attributes', { ...nobody, attributes } as About)
+  const more = textsOf(document, op, 'instance_attributes', { ...emptyContext, attributes } as About)
   add(all, more)
   for (const name of ['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip'])
     all.delete(name)

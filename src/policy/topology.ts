@@ -1,6 +1,6 @@
 import type { Level } from '../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../gen/policy/cib.ts'
-import { merged, emptyContext as nobody } from '../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
@@ -25,5 +25,5 @@ export function matchingLevels(configuration: Element | undefined, node: NodeEnt
 function matches(level: Element['attributes'], { name, permanent }: NodeEntry): boolean {
   const { 'target-pattern': pattern, 'target-attribute': attribute, 'target-value': value = '' } = level
   if (pattern !== undefined) return matchPattern(pattern, [name])[0] === true
-  return attribute !== undefined && merged(permanent, nobody).get(attribute)?.text === value.toLowerCase()
+  return attribute !== undefined && merged(permanent, emptyContext).get(attribute)?.text === value.toLowerCase()
 }

@@ -86,7 +86,7 @@ mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
 
 /// A node that shuts down is assumed to run no resources, even in maintenance mode.
 mutant ForgetsUnmanaged of Controller on PairMaintenance {
-  change `asShutDown(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  change `asShutDown(replica.cluster.cib.nodes[h])` to `asFenced(replica.cluster.cib.nodes[h])`
   caught by once
 }
 
@@ -112,7 +112,7 @@ mutant ExitsInMidStop of Controller on ClusterShutdown {
   on escalation {
     if phase == Acting and underWay() {
       arm escalation` to `arm escalation for 2min } } }
-  on escalation { if phase == Acting and underWay() { emit Released`
+  on escalation { if phase == Acting and underWay() { emit ReadyToExit`
   caught by notFenced
 }
 
@@ -125,7 +125,7 @@ mutant RepeatsFailedNotify of Controller on PairFailingNotify {
 /// The result of an action in flight erases the mark of outdated parameters.
 mutant ResultErasesChange of Controller on ChangeInFlight {
   change `afterResult(hostHistory(h), job, ending)` to `afterResult(
-    if job.task in { "start", "promote" } then unwatched(hostHistory(h), job) else hostHistory(h), job, ending)`
+    if job.task in { "start", "promote" } then withoutMonitor(hostHistory(h), job) else hostHistory(h), job, ending)`
   caught by takesEffect
 }
 
@@ -155,7 +155,7 @@ mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
 
 /// A cleanup erases the history at once, including the evidence that the resource must be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
-  change `hosts & nodes { setHostHistory(h, withFailuresCleared(` to `hosts & nodes { setHostHistory(h, forgotten(`
+  change `hosts & nodes { setHostHistory(h, withFailuresCleared(` to `hosts & nodes { setHostHistory(h, withoutHistory(`
   caught by takesEffect
 }
 
@@ -289,7 +289,7 @@ mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
 /// A lost ticket is urgent only for resources that are known to be active.
 mutant UnknownMeansStopped of Controller on LeaseUnprobed {
   change `mayRunWithoutTicket(replica.cluster.cib)` to `mayRunWithoutTicket(replica.cluster.cib with {
-    nodes: [n for n in replica.cluster.cib.nodes where ownOf(n).histories != []] })`
+    nodes: [n for n in replica.cluster.cib.nodes where nodeHistoryOf(n).histories != []] })`
   caught by stops
 }
 

@@ -15,7 +15,7 @@ mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
 
 /// An unreachable satellite is assumed to be cleanly down.
 mutant RemoteLostIsDown of Controller on RemoteLoss {
-  change `asLost(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  change `asLost(replica.cluster.cib.nodes[h])` to `asFenced(replica.cluster.cib.nodes[h])`
   caught by once
 }
 

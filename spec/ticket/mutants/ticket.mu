@@ -32,7 +32,7 @@ mutant TellsWhatIsLeft of Ticket on TicketRegistryReboot {
 
 /// The owner makes no allowance for clock drift.
 mutant TrustsClocks of Ticket on TicketRegistryDrift {
-  change `timer pendingLease as "pledge" = config.expire - 2 * config.expire div config.drift` to `timer pendingLease as "pledge" = config.expire`
+  change `"pledge" = config.expire - 2 * config.expire div config.drift` to `"pledge" = config.expire`
   caught by oneOwner
 }
 

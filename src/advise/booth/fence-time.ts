@@ -1,4 +1,4 @@
-import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Site_ } from '../../../gen/survival/faults.ts'
 import { mapOf } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
@@ -8,7 +8,7 @@ import type { Term } from './terms.ts'
 
 /** For each node, the longest fencing that succeeds: every level runs to its timeouts. Empty if nothing fences the node. */
 export function fenceTimes({ input, work }: Decision, { fencer }: Site_): readonly (readonly Term[])[] {
-  const settings = merged(input.cib.settings, nobody)
+  const settings = merged(input.cib.settings, emptyContext)
   const option = (name: string): string =>
     (settings.get(`fencing-${name}`) ?? settings.get(`stonith-${name}`))?.text ?? ''
   const [timeout, watchdog] = [readMs(option('timeout')) ?? 60_000, readMs(option('watchdog-timeout')) ?? 0]

@@ -1,5 +1,5 @@
 import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
-import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { applyEvent, asRecorded, bringAllUp } from '../../../gen/survival/faults.ts'
 import { rec } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
@@ -142,13 +142,13 @@ function beforeTransition(decision: Decision): Term[] {
   })
   return [
     ...longest(possible.map(one => [{ ...one, what: `${one.what}, if it is in progress` }])),
-    { what: 'transition-delay', ms: merged(work.cib.settings, nobody).get('transition-delay')?.ms ?? 0 },
+    { what: 'transition-delay', ms: merged(work.cib.settings, emptyContext).get('transition-delay')?.ms ?? 0 },
   ]
 }
 
 /** Graham's bound for list scheduling: the longest path, plus the other work divided by the number of slots. */
 function throttled(work: Work_, otherMs: number): readonly Term[] {
-  const options = merged(work.cib.settings, nobody)
+  const options = merged(work.cib.settings, emptyContext)
   return longest(
     ['batch-limit', 'node-action-limit'].map(name => {
       const limit = options.get(name)?.number ?? 0

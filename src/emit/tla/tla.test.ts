@@ -72,8 +72,8 @@ describe('a model as a TLA+ module', () => {
     // All of these run the controller's machines, or have clocks.
     const ofFaults = [
       ['cluster', 'combined-faults edits fragmentation attributes migration fence-history watchdog unowned'],
-      ['cluster', 'remote-fencing'],
-      ['ticket', 'registry convergence site-outages'],
+      ['cluster', 'configuration-changes leases remote-fencing'],
+      ['ticket', 'registry registry-floating convergence site-outages'],
     ]
       .flatMap(([folder, names]) => names.split(' ').map(name => `${folder}/models/${name}`))
       .flatMap(name => shipped.modules.get(name)?.models ?? [])

@@ -1,5 +1,5 @@
 import { type Action, promoted } from '../../../gen/policy/state.ts'
-import { type About, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { type About, emptyContext } from '../../../gen/policy/values.ts'
 import { readBoolean, readMs, readRole } from '../../formats/cib/data-types.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
@@ -30,7 +30,7 @@ export function elementOf({ work, input }: Cluster, resource: number): Element |
 export function parametersOf(cluster: Cluster, { resource, host, key }: Call, operation: string): Values {
   const { work } = cluster
   if (resource === null || resourceAt(work, resource).sort !== 'Primitive') return {}
-  const about = host === null ? nobody : ({ ...nobody, attributes: hostAt(work, host).attributes } as About)
+  const about = host === null ? nobody : ({ ...emptyContext, attributes: hostAt(work, host).attributes } as About)
   const holders = [
     definitionOf(operationsOf(cluster, resource), operation, key.interval),
     ...lineage(work, resource).map(id => elementOf(cluster, id)),
@@ -56,7 +56,7 @@ export function settingsOf(
 ): Values {
   if (resource === null) return {}
   const { class: standard = '', provider = '', type = '' } = elementOf(cluster, resource)?.attributes ?? {}
-  const about = { ...nobody, class: standard, provider, type, operation, interval } as About
+  const about = { ...emptyContext, class: standard, provider, type, operation, interval } as About
   const operations = operationsOf(cluster, resource)
   const definition = definitionOf(operations, operation, interval)
   const defaults = within(cluster.input.document.configuration, 'op_defaults')

@@ -1,5 +1,5 @@
 import { type Action, activeNodeOf, type Resource, type Task, type Work_ } from '../../../gen/policy/state.ts'
-import { boolValue, merged, emptyContext as nobody, textValue } from '../../../gen/policy/values.ts'
+import { boolValue, emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { Decision } from '../decide.ts'
@@ -40,11 +40,11 @@ export function priorityOf(work: Work_, { priority, resource }: Action): number 
 }
 
 export function startFailureIsFatal(work: Work_): boolean {
-  return boolValue(merged(work.cib.settings, nobody), 'start-failure-is-fatal', true)
+  return boolValue(merged(work.cib.settings, emptyContext), 'start-failure-is-fatal', true)
 }
 
 function optionsOf(work: Work_): Tag['attributes'] {
-  const settings = merged(work.cib.settings, nobody)
+  const settings = merged(work.cib.settings, emptyContext)
   const migrations = settings.get('migration-limit')?.number ?? 0
   return {
     'cluster-delay': textValue(settings, 'cluster-delay', '60s'),

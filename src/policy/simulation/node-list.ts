@@ -1,6 +1,6 @@
-import { healthScore as worth } from '../../../gen/policy/constraints/health.ts'
+import { healthScore } from '../../../gen/policy/constraints/health.ts'
 import type { Host, Work_ } from '../../../gen/policy/state.ts'
-import { merged, emptyContext as nobody, textValue } from '../../../gen/policy/values.ts'
+import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
 import { readingOf } from '../records.ts'
 import { nameList, remarks } from './outline.ts'
 
@@ -39,15 +39,15 @@ function stateOf({ unclean, online, pending, standby, maintenance, failStandby }
 
 /** A number counts as the colour whose score it does not exceed. */
 function healthOf({ cib }: Work_, host: number): string | false {
-  const settings = merged(cib.settings, nobody)
+  const settings = merged(cib.settings, emptyContext)
   const strategy = textValue(settings, 'node-health-strategy', 'none')
-  const scoreOf = (colour: string) => worth(settings, strategy, readingOf(colour))
+  const scoreOf = (colour: string) => healthScore(settings, strategy, readingOf(colour))
   const is = (colour: string) =>
     (cib.nodes.at(host)?.health.items ?? []).some(
       value =>
         value.text === colour ||
         (scoreOf(colour) !== scoreOf('green') &&
-          worth(settings, strategy, value) <= scoreOf(colour) &&
+          healthScore(settings, strategy, value) <= scoreOf(colour) &&
           value.text !== 'yellow'),
     )
   return strategy !== 'none' && (is('red') ? 'health is RED' : is('yellow') && 'health is YELLOW')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Job, emptyHistory as untouched, withAgentResult } from '../../../gen/cluster/outcomes.ts'
+import { emptyHistory, type Job, withAgentResult } from '../../../gen/cluster/outcomes.ts'
 import { asOnline } from '../../../gen/cluster/peers.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
 import { schedule } from '../../../gen/policy/scheduler.ts'
@@ -30,9 +30,9 @@ function planned(...results: readonly (readonly [Job, number])[]): object {
   const [alpha, beta] = cluster.cib.nodes.items as [NodeEntry, NodeEntry]
   const own = results.reduce(
     (before, [one, code]) => withAgentResult(before, one, rec({ status: 0, code, at: 0, reason: 'no reply' }), true),
-    untouched,
+    emptyHistory,
   )
-  const nodes = List.of(asOnline(alpha, untouched), asOnline(beta, own))
+  const nodes = List.of(asOnline(alpha, emptyHistory), asOnline(beta, own))
   const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes }) as Cib)
   return { kind: 'Planned', transition, host: 0, cluster }
 }

@@ -1,4 +1,4 @@
-import { type About, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { type About, emptyContext } from '../../../gen/policy/values.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { type Pair, type ValueSet, withValue } from '../../policy/edits/values.ts'
@@ -43,7 +43,7 @@ function inheritedValue(
   name: string,
 ): string | undefined {
   const { class: standard, provider, type } = (lineage[0] as Configured).entry
-  const about = { ...nobody, class: standard, provider, type } as About
+  const about = { ...emptyContext, class: standard, provider, type } as About
   const holders = [...lineage.map(one => one.element), within(document.configuration, 'rsc_defaults')]
   return holders.map(holder => textsOf(document, holder, kind, about).get(name)).find(value => value !== undefined)
 }

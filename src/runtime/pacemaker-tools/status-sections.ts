@@ -1,6 +1,6 @@
 import { active } from '../../../gen/policy/actions/actions.ts'
 import { type Resource, started, stopped, topOf, unpromoted } from '../../../gen/policy/state.ts'
-import { durationValue, merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { durationValue, emptyContext, merged } from '../../../gen/policy/values.ts'
 import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { allPrimitives, grouped, hostAt, primitivesOf, resourceAt, roleName } from '../../policy/lookup.ts'
@@ -88,7 +88,7 @@ function summary(status: Status): Tag {
       'no-quorum-policy': policies[options.policy],
       'maintenance-mode': options.maintenance,
       'stop-all-resources': options.stopAll,
-      'stonith-timeout-ms': durationValue(merged(cib.settings, nobody), 'stonith-timeout', 60_000),
+      'stonith-timeout-ms': durationValue(merged(cib.settings, emptyContext), 'stonith-timeout', 60_000),
       'priority-fencing-delay-ms': options.priorityDelay * 1000,
     }),
   ])
@@ -183,7 +183,9 @@ export function nodeAttributes({ work, input: { document, nodes } }: Status): re
       childrenOf(document.status, 'node_state'),
     ].map(all => all.find(one => one.attributes.id === id))
     const holders = hostAt(work, at).online ? [entry, within(state, 'transient_attributes')] : []
-    const values = new Map(holders.flatMap(holder => [...textsOf(document, holder, 'instance_attributes', nobody)]))
+    const values = new Map(
+      holders.flatMap(holder => [...textsOf(document, holder, 'instance_attributes', emptyContext)]),
+    )
     const shown = [...values.keys()].filter(key => !internal.test(key)).sort()
     const pairs = shown.map(key => tag('attribute', { name: key, value: values.get(key) }))
     return pairs.length > 0 ? [tag('node', { name }, pairs)] : []

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { emptyHistory as untouched, withAgentResult } from '../../../gen/cluster/outcomes.ts'
+import { emptyHistory, withAgentResult } from '../../../gen/cluster/outcomes.ts'
 import { asOnline } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { rec } from '../../core/value.ts'
@@ -24,6 +24,6 @@ test.each([
 test('a node is fenced because it is unseen, or because a stop failed there', () => {
   const [alpha] = clusterIn(cib(trial('web'))).cib.nodes.items as [NodeEntry]
   expect(fencingCause(alpha)).toBe('it is unseen (startup fencing)')
-  const failed = withAgentResult(untouched, job('web', 'stop'), rec({ status: 0, code: 1, at: 0 }) as never, true)
+  const failed = withAgentResult(emptyHistory, job('web', 'stop'), rec({ status: 0, code: 1, at: 0 }) as never, true)
   expect(fencingCause(asOnline(alpha, failed))).toBe('web could not be stopped there')
 })

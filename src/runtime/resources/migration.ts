@@ -1,7 +1,7 @@
 import { EditLogShape, noEdits } from '../../../gen/cluster/edits.ts'
 import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster/messages.ts'
 import { StoredShape } from '../../../gen/cluster/replication.ts'
-import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
@@ -19,7 +19,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
   if ('misfit' in read) return `Controller.replica.${read.misfit.path.join('.')}: expected ${read.misfit.expected}`
   const { place, cluster } = read.value as Replica
   const onStandby = cluster.hosts.keys.filter(
-    id => merged(entryIn(cluster, id)?.transient ?? new List([]), nobody).get('standby')?.truth,
+    id => merged(entryIn(cluster, id)?.transient ?? new List([]), emptyContext).get('standby')?.truth,
   )
   const imported = rec({ ring: place.ring, epoch: place.ring.seq === 0 ? 0 : place.index + 1 })
   const current = rec({

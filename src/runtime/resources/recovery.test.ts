@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { recoveryHintsOn, settlingStopsDue } from '../../../gen/cluster/recovery.ts'
-import { runScheduler as transitionOf } from '../../../gen/cluster/steps.ts'
+import { runScheduler } from '../../../gen/cluster/steps.ts'
 import { setOf } from '../../core/value.ts'
 import { decided, dummy, type Parts, runs } from '../../policy/testing/small-cib.ts'
 import { job, meta } from './testing/cib.ts'
@@ -18,7 +18,7 @@ function stopNotices(counts: Readonly<Record<string, number>>, parts: Parts): st
   )
   const a = `${history.replaceAll('</lrm_resources></lrm><lrm><lrm_resources>', '')}<transient_attributes>${attributes}</transient_attributes>`
   const { input } = decided({ ...parts, states: { a }, lost: ['b'] })
-  return [...recoveryHintsOn(transitionOf(input.cib), 0)].map(
+  return [...recoveryHintsOn(runScheduler(input.cib), 0)].map(
     ([{ name }, { planned, left }]) => `${name} ${planned} ${left}`,
   )
 }
@@ -72,5 +72,5 @@ test.each([
     resources: dummy('p', meta(values)),
     states: { a: runs('p').replace('"start"', '"stop"') },
   })
-  expect(settlingStopsDue(transitionOf(input.cib), 0, setOf([job('p', 'stop')])).size).toBe(count)
+  expect(settlingStopsDue(runScheduler(input.cib), 0, setOf([job('p', 'stop')])).size).toBe(count)
 })

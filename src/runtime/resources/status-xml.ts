@@ -2,7 +2,7 @@ import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { pending } from '../../../gen/policy/unpack/operations.ts'
-import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'
 import { digestOf } from '../../formats/cib/digest.ts'
@@ -56,7 +56,10 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
 function transientOf(entry: NodeEntry, all: readonly TransientAttribute[], now: number): Values {
   return Object.fromEntries([
     // In Pacemaker, the value of `shutdown` is the time of the request.
-    ...[...merged(entry.transient, nobody)].map(([name, { text }]) => [name, name === 'shutdown' ? now || 1 : text]),
+    ...[...merged(entry.transient, emptyContext)].map(([name, { text }]) => [
+      name,
+      name === 'shutdown' ? now || 1 : text,
+    ]),
     ...all.filter(one => one.node === entry.name && one.written !== null).map(one => [one.name, one.written]),
     ...entry.failures.items
       .filter(one => one.count > 0)
@@ -138,7 +141,7 @@ const outdated = '0'.repeat(32)
 
 function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Digests {
   const known = configurationOf(cluster)
-  const attributes = mapOf([...new Map([...merged(permanent, nobody), ...merged(transient, nobody)])])
+  const attributes = mapOf([...new Map([...merged(permanent, emptyContext), ...merged(transient, emptyContext)])])
   const find = known && parametersIn(known.document, known.resources, attributes)
   return (resource, outcome) => {
     const found = find?.(resource)

@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Job, Own } from '../../../gen/cluster/outcomes.ts'
-import {
-  withAgentResult as ended,
-  emptyHistory as untouched,
-  withPendingOperation,
-} from '../../../gen/cluster/outcomes.ts'
-import { asLost, asOnline, asFenced as down } from '../../../gen/cluster/peers.ts'
+import { emptyHistory, withAgentResult as ended, withPendingOperation } from '../../../gen/cluster/outcomes.ts'
+import { asFenced, asLost, asOnline } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -47,9 +43,9 @@ test('a node without a controller has no resource status', () => {
 })
 
 describe('a resource', () => {
-  const runs = ending(untouched, job('web', 'start'))
+  const runs = ending(emptyHistory, job('web', 'start'))
   test('runs where it was started, or found', () => {
-    const probed = ending(untouched, job('web', 'monitor', { expected: 7 }), 7)
+    const probed = ending(emptyHistory, job('web', 'monitor', { expected: 7 }), 7)
     expect(of('web', asOnline(alpha, runs), asOnline(beta, probed))).toEqual({
       name: 'web',
       agent: 'ocf:muster:Trial',
@@ -57,7 +53,7 @@ describe('a resource', () => {
       doing: [],
       failures: [],
     })
-    const found = ending(untouched, job('web', 'monitor', { expected: 7 }), 0)
+    const found = ending(emptyHistory, job('web', 'monitor', { expected: 7 }), 0)
     expect(of('web', alpha, asOnline(beta, found))?.on).toEqual(['beta'])
     expect(of('shop', asOnline(alpha, runs), beta)?.on).toEqual([])
   })
@@ -67,14 +63,14 @@ describe('a resource', () => {
     expect(of('web', asOnline(alpha, ending(runs, job('web', 'stop'))), beta)).toMatchObject({ on: [], doing: [] })
   })
   test('that is not configured any more is shown as long as it runs', () => {
-    const old = ending(untouched, job('old', 'start'))
+    const old = ending(emptyHistory, job('old', 'start'))
     expect(of('old', asOnline(alpha, old), beta)?.on).toEqual(['alpha'])
     expect(of('old', asOnline(alpha, ending(old, job('old', 'stop'))), beta)).toBeUndefined()
   })
   test('reports the failed operation with its node, time and fail count', () => {
     const failures = (own: Own) => of('web', asOnline(alpha, own), beta)?.failures
     const time = 'at 1970-01-01T00:01:00.000Z'
-    expect(failures(ending(untouched, job('web', 'start'), 1, 2))).toEqual([
+    expect(failures(ending(emptyHistory, job('web', 'start'), 1, 2))).toEqual([
       `start timed out on alpha ${time}; fail count INFINITY`,
     ])
     const watch = job('web', 'monitor', { interval: 1_000 })
@@ -92,7 +88,9 @@ describe('a resource', () => {
         { node: 'alpha', operation: 'stop', count: 1_000_000, result: 'stop failed with 1' },
       ],
     })
-    expect(failures(ending(untouched, probe, 5, 7))).toEqual([`monitor failed with 5 (not installed) on alpha ${time}`])
+    expect(failures(ending(emptyHistory, probe, 5, 7))).toEqual([
+      `monitor failed with 5 (not installed) on alpha ${time}`,
+    ])
   })
 })
 
@@ -100,14 +98,14 @@ test('nodes are online, leaving, in standby, offline or unclean', () => {
   const own = (name: string) => {
     const value = { text: 'true', truth: true, score: null, ms: null, number: null, thousandths: null }
     const block = rec({ rule: rec({ kind: 'Known', holds: true }), values: mapOf<string, Value>([[name, rec(value)]]) })
-    return rec({ ...untouched, transient: new List([block]) }) as Own
+    return rec({ ...emptyHistory, transient: new List([block]) }) as Own
   }
   const is = (entry: NodeEntry) => statusOf([entry, beta]).nodes.find(one => one.name === 'alpha')?.is
-  expect(is(asOnline(alpha, untouched))).toBe('online')
+  expect(is(asOnline(alpha, emptyHistory))).toBe('online')
   expect(is(asOnline(alpha, own('standby')))).toBe('standby')
   expect(is(asOnline(alpha, own('shutdown')))).toBe('leaving')
-  expect(is(asLost(asOnline(alpha, untouched)))).toBe('unclean')
-  expect(is(down(alpha))).toBe('offline')
+  expect(is(asLost(asOnline(alpha, emptyHistory)))).toBe('unclean')
+  expect(is(asFenced(alpha))).toBe('offline')
   // An unseen node may be running any resource.
   expect(is(alpha)).toBe('unclean')
 })
@@ -134,7 +132,7 @@ test('a cluster is settled only when no transition is running or due', () => {
 })
 
 test('the notes explain why the cluster does nothing', () => {
-  const here = (entry: NodeEntry) => asOnline(entry, untouched)
+  const here = (entry: NodeEntry) => asOnline(entry, emptyHistory)
   const notes = (text: string, first = here) => {
     const { cib: read } = clusterIn(text)
     const nodes = read.nodes.items.map((one, i) => (i === 0 ? first : here)(one))
@@ -148,7 +146,7 @@ test('the notes explain why the cluster does nothing', () => {
     )
   const lost = (entry: NodeEntry) => asLost(here(entry))
   expect(notes(cib(device))).toEqual([])
-  const young = statusOf([asOnline(alpha, untouched), beta], {}, { waits: true, fresh: true })
+  const young = statusOf([asOnline(alpha, emptyHistory), beta], {}, { waits: true, fresh: true })
   expect(young.notes[0]).toBe('Nothing starts yet: the cluster waits 20 seconds for beta')
   expect(notes(cib(trial('web')))).toEqual([expect.stringMatching(/^Nothing starts: .* no fence device/)])
   expect(notes(cib(device), lost)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])

@@ -5,7 +5,7 @@ import type { Cib } from '../../../gen/policy/cib.ts'
 import type { Host } from '../../../gen/policy/state.ts'
 import { isSatellite, unpackNodes } from '../../../gen/policy/unpack/nodes.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
-import { emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext } from '../../../gen/policy/values.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -138,7 +138,7 @@ export function shownAttributes(
   const entries = childrenOf(within(document?.configuration, 'nodes'), 'node')
   return node => {
     const entry = entries.find(one => unameOf(one) === node)
-    const values = new Map(document && textsOf(document, entry, 'instance_attributes', nobody))
+    const values = new Map(document && textsOf(document, entry, 'instance_attributes', emptyContext))
     for (const one of transient) if (one.node === node && one.written !== null) values.set(one.name, one.written)
     const names = [...values.keys()].sort()
     return Object.fromEntries(names.map(name => [name, isSecretName(name) ? '***' : masked(values.get(name) ?? '')]))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { emptyHistory as untouched, withAgentResult, withOutdatedParameters } from '../../../gen/cluster/outcomes.ts'
+import { emptyHistory, withAgentResult, withOutdatedParameters } from '../../../gen/cluster/outcomes.ts'
 import { readySteps, type Step, stepsOf } from '../../../gen/cluster/steps.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
@@ -38,7 +38,12 @@ test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
 })
 
 test('a change after a demotion marks an action whose parameters the scheduler compares', () => {
-  const demoted = withAgentResult(untouched, job('db', 'demote'), rec({ status: 0, code: 0, at: 0, reason: '' }), true)
+  const demoted = withAgentResult(
+    emptyHistory,
+    job('db', 'demote'),
+    rec({ status: 0, code: 0, at: 0, reason: '' }),
+    true,
+  )
   expect(withOutdatedParameters(demoted, setOf(['db'])).histories.at(0)?.outcomes.items).toMatchObject([
     { task: 'start', parameters: 'Restarting' },
   ])
@@ -46,7 +51,7 @@ test('a change after a demotion marks an action whose parameters the scheduler c
 
 test('a demotion after a change of agent leaves the old agent in the history', () => {
   const ok = rec({ status: 0, code: 0, at: 0, reason: '' })
-  const promoted = withAgentResult(untouched, job('db', 'promote'), ok, true)
+  const promoted = withAgentResult(emptyHistory, job('db', 'promote'), ok, true)
   expect(withAgentResult(promoted, job('db', 'demote', { type: 'Other' }), ok, true).histories.at(0)?.type).toBe(
     'Trial',
   )

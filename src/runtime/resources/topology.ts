@@ -1,7 +1,7 @@
 import type { Device, Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
-import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { hostListOf } from '../../policy/devices.ts'
 import { matchingLevels } from '../../policy/topology.ts'
@@ -33,7 +33,7 @@ export async function topologyOf(
       listed,
       actions: actions ? setOf(actions) : null,
       elsewhere: plugs.some(plug => others.includes(plug.toLowerCase())),
-      unfences: merged(meta, nobody).get('provides')?.text === 'unfencing',
+      unfences: merged(meta, emptyContext).get('provides')?.text === 'unfencing',
     })
   }
 

@@ -1,5 +1,5 @@
 import { promoted } from '../../../gen/policy/state.ts'
-import { merged, emptyContext as nobody } from '../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import type { Element } from '../../formats/cib/xml.ts'
@@ -37,7 +37,7 @@ export function factsOf(site: SiteSetup): CibFacts {
     if (entry.sort !== 'Primitive' || entry.class === 'stonith') continue
     let top = entry
     while (top.parent !== null) top = entries[top.parent] as typeof top
-    const meta = new Map([...merged(cib.resourceDefaults, nobody), ...merged(top.meta, nobody)])
+    const meta = new Map([...merged(cib.resourceDefaults, emptyContext), ...merged(top.meta, emptyContext)])
     const monitors = entry.operations.items.filter(
       one => one.interval > 0 && one.values.get('enabled')?.truth !== false,
     )
@@ -53,7 +53,7 @@ export function factsOf(site: SiteSetup): CibFacts {
   }
   const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
-  const unfences = entries.some(one => merged(one.meta, nobody).get('provides')?.text === 'unfencing')
+  const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
   return { root, unfences, primitives, tickets: [...tickets], longestInterval }
 }
 

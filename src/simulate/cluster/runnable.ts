@@ -1,10 +1,4 @@
-import {
-  type Job,
-  type Own,
-  emptyHistory as untouched,
-  withAgentResult,
-  withUnfencedMark,
-} from '../../../gen/cluster/outcomes.ts'
+import { emptyHistory, type Job, type Own, withAgentResult, withUnfencedMark } from '../../../gen/cluster/outcomes.ts'
 import { asFenced, asOnline } from '../../../gen/cluster/peers.ts'
 import { runScheduler, stepsIn } from '../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
@@ -53,7 +47,7 @@ function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
 /** Builds a node's operation history from the true resource states. Fence devices have no true state, so they keep their history. */
 function actualHistory(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
   const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
-  let own: Own = withUnfencedMark(rec({ ...untouched, failures, histories }))
+  let own: Own = withUnfencedMark(rec({ ...emptyHistory, failures, histories }))
   for (const instance of new Set([...(machine.site?.primitives.keys() ?? []), ...machine.resources.keys()])) {
     const [name = '', number] = instance.split(':')
     const entry = cib.resources.items.find(one => one.name === name)

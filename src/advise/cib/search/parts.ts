@@ -1,7 +1,7 @@
 import type { Cib, Constraint, ResourceEntry } from '../../../../gen/policy/cib.ts'
 import { oppositesIn } from '../../../../gen/policy/constraints/unowned.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
-import { merged, emptyContext as nobody, utilizationOf } from '../../../../gen/policy/values.ts'
+import { emptyContext, merged, utilizationOf } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'
 import { edgesOf, reachable, undirected } from '../graph.ts'
@@ -23,7 +23,10 @@ export function* partsOf(whole: Scope): Generator<Scope> {
   const links = undirected(own)
   const needs = edgesOf([...own, ...own.map(([a, b]): Link => [b, a]), ...onBase])
   const around = (test: (entry: ResourceEntry) => boolean) => reachable(links, ...indicesOf(entries, test))
-  const shared = reachable(needs, ...around(one => one.type === 'remote' || merged(one.meta, nobody).has('provides')))
+  const shared = reachable(
+    needs,
+    ...around(one => one.type === 'remote' || merged(one.meta, emptyContext).has('provides')),
+  )
   // With so many shared resources, each part would be almost the whole cluster.
   if (2 * shared.size > entries.length) return yield whole
   const part = (members: ReadonlySet<number>): Scope => {
@@ -58,10 +61,13 @@ function indicesOf(entries: readonly ResourceEntry[], test: (entry: ResourceEntr
 function linksIn(cib: Cib): readonly Link[] {
   const entries = cib.resources.items
   const counted = optionsOf(cib).placement !== 'ByScore'
-  const [first = 0, ...rivals] = indicesOf(entries, one => counted && utilizationOf(merged(one.meta, nobody)).size > 0)
+  const [first = 0, ...rivals] = indicesOf(
+    entries,
+    one => counted && utilizationOf(merged(one.meta, emptyContext)).size > 0,
+  )
   return [
     ...entries.map(({ parent }, at): Link => [at, parent ?? at]),
-    ...entries.map(({ meta }, at): Link => [at, merged(meta, nobody).get('#container')?.number ?? at]),
+    ...entries.map(({ meta }, at): Link => [at, merged(meta, emptyContext).get('#container')?.number ?? at]),
     ...rivals.map((at): Link => [first, at]),
     ...cib.constraints.items.flatMap(endsOf),
     ...oppositesIn(cib).items.map(({ waiter, other }): Link => [waiter.resource, other.resource]),
@@ -76,7 +82,7 @@ function linksToBases({ resources: { items: entries }, constraints }: Cib): read
   const isBase = (at: number) => {
     const entry = entries[at]
     if (entry?.sort !== 'Clone') return false
-    const meta = merged(entry.meta, nobody)
+    const meta = merged(entry.meta, emptyContext)
     return !['clone-max', 'clone-min', 'promotable', 'globally-unique'].some(name => meta.has(name))
   }
   const all = constraints.items.flatMap(endsOf).filter(([, base]) => isBase(base))

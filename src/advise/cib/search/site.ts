@@ -2,7 +2,7 @@ import { applicable, usersOf } from '../../../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { schedule } from '../../../../gen/policy/scheduler.ts'
 
-import { type Block, merged, emptyContext as nobody, type Rule } from '../../../../gen/policy/values.ts'
+import { type Block, emptyContext, merged, type Rule } from '../../../../gen/policy/values.ts'
 import type { Site_ } from '../../../../gen/survival/faults.ts'
 import type { Device } from '../../../../gen/survival/fencer.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
@@ -21,7 +21,7 @@ type Texts = ReadonlyMap<string, string>
 export function siteOf(document: Document, input: PolicyInput): Site_ {
   const find = parametersIn(document, input.resources, mapOf<string, never>([]))
   const parameters = (name: string): Texts => find(name)?.parameters ?? new Map()
-  const options = merged(input.cib.settings, nobody)
+  const options = merged(input.cib.settings, emptyContext)
   const isSet = (name: string) => (options.get(name)?.number ?? 0) !== 0
   const fencer = rec({
     levels: levelsOf(document, input, parameters),

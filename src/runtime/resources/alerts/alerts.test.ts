@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
-import { type Ending, emptyHistory as untouched, withAgentResult } from '../../../../gen/cluster/outcomes.ts'
+import { type Ending, emptyHistory, withAgentResult } from '../../../../gen/cluster/outcomes.ts'
 import { asLost, asOnline } from '../../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, rec } from '../../../core/value.ts'
@@ -53,12 +53,12 @@ test('a failure is an event, and a probe that finds nothing is none', () => {
 
 test('changes of fail counts and membership raise events', () => {
   const cluster = clusterIn(cib(''))
-  const [alpha, beta] = cluster.cib.nodes.items.map(one => asOnline(one, untouched)) as [NodeEntry, NodeEntry]
+  const [alpha, beta] = cluster.cib.nodes.items.map(one => asOnline(one, emptyHistory)) as [NodeEntry, NodeEntry]
   const having = (...nodes: NodeEntry[]) => ({ ...cluster, cib: { ...cluster.cib, nodes: new List(nodes) } }) as Cluster
   expect(
     changeEvents(
       having(alpha, beta),
-      having(asOnline(alpha, withAgentResult(untouched, monitor, stopped, true)), asLost(beta)),
+      having(asOnline(alpha, withAgentResult(emptyHistory, monitor, stopped, true)), asLost(beta)),
     ),
   ).toMatchObject([
     { kind: 'attribute', node: 'alpha', attribute_name: 'fail-count-web#monitor_1000', attribute_value: '1' },

@@ -1,4 +1,4 @@
-import { emptyContext as nobody } from '../../../../gen/policy/values.ts'
+import { emptyContext } from '../../../../gen/policy/values.ts'
 import { readBoolean, readMs } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import type { Document } from '../../../policy/document.ts'
@@ -26,7 +26,7 @@ export function alertsOf(document: Document): readonly Alert[] {
   return childrenOf(within(document.configuration, 'alerts'), 'alert').flatMap(alert => {
     const recipients = childrenOf(alert, 'recipient')
     return (recipients.length > 0 ? recipients : [undefined]).flatMap(recipient => {
-      const both = (name: string) => [alert, recipient].flatMap(one => [...textsOf(document, one, name, nobody)])
+      const both = (name: string) => [alert, recipient].flatMap(one => [...textsOf(document, one, name, emptyContext)])
       const pairs = both('meta_attributes')
       if (pairs.some(([name, value]) => name === 'enabled' && readBoolean(value) === false)) return []
       const meta = new Map(pairs)

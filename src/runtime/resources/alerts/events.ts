@@ -3,7 +3,7 @@ import type { AttributesAre, Cluster } from '../../../../gen/cluster/messages.ts
 import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
-import { merged, emptyContext as nobody } from '../../../../gen/policy/values.ts'
+import { emptyContext, merged } from '../../../../gen/policy/values.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { codeTexts, statuses } from '../agents/operation.ts'
 import { instanceOf } from '../operations.ts'
@@ -84,7 +84,7 @@ function attributesOf(
   written: Iterable<readonly [string, AttributeValue]> = [],
 ): ReadonlyMap<string, string> {
   if (!node) return new Map()
-  const all = new Map([...merged(node.transient, nobody)].map(([name, { text }]) => [name, text]))
+  const all = new Map([...merged(node.transient, emptyContext)].map(([name, { text }]) => [name, text]))
   for (const [name, { exact }] of written) all.set(name, decrypted(exact))
   for (const { task, interval, count, ...instance } of node.failures)
     if (count > 0)

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Cluster, satellitesOf } from '../../../../gen/cluster/messages.ts'
-import { emptyHistory as untouched } from '../../../../gen/cluster/outcomes.ts'
-import { asLost, asOnline, asFenced as down } from '../../../../gen/cluster/peers.ts'
+import { emptyHistory } from '../../../../gen/cluster/outcomes.ts'
+import { asFenced, asLost, asOnline } from '../../../../gen/cluster/peers.ts'
 import { asLastReported, independentOf } from '../../../../gen/cluster/remote-grace.ts'
 import { runScheduler, type Step, stepsIn, stepsOf } from '../../../../gen/cluster/steps.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
@@ -27,7 +27,7 @@ function load(nodes: string, constraints = '', admission: Admission = {}, more =
 /** The ring node is online. */
 function withState(cluster: Cluster | undefined, state: (entry: NodeEntry) => NodeEntry): Cluster {
   const { cib } = cluster as Cluster
-  const nodes = new List(cib.nodes.items.map(one => (one.name === 'ring' ? asOnline(one, untouched) : state(one))))
+  const nodes = new List(cib.nodes.items.map(one => (one.name === 'ring' ? asOnline(one, emptyHistory) : state(one))))
   return rec({ ...cluster, cib: rec({ ...cib, quorate: true, nodes }) }) as Cluster
 }
 
@@ -43,7 +43,7 @@ function deedsIn({ cib }: Cluster, steps: SortedMap<number, Step> = stepsOf(cib)
 
 describe('a satellite in the CIB', () => {
   test('is a remote node that runs no fence device', () => {
-    const cluster = withState(load(satellite, onlyRemote).cluster, one => asOnline(one, untouched))
+    const cluster = withState(load(satellite, onlyRemote).cluster, one => asOnline(one, emptyHistory))
     expect(satellitesOf(cluster).items).toEqual([101])
     expect(deedsIn(cluster)).toEqual([
       'monitor nova compute',
@@ -90,7 +90,7 @@ describe('a satellite in the CIB', () => {
   test('can be removed only when it is known to be down', () => {
     const removing = (state: (entry: NodeEntry) => NodeEntry) =>
       whyNotRemoved(withState(load(satellite).cluster, state), load('').cluster as Cluster)
-    expect(removing(one => asOnline(one, untouched))).toMatch(/^compute may still run/)
+    expect(removing(one => asOnline(one, emptyHistory))).toMatch(/^compute may still run/)
     expect(removing(one => one)).toMatch(/^compute may still run/)
     expect(removing(down)).toBeUndefined()
   })
@@ -111,7 +111,7 @@ describe('while a satellite is in its grace period', () => {
     ['waits', 'precedes what may run there', `${banned}<rsc_order id="o" first="web" then="all"/>`],
     ['waits', 'avoids what may run there', `${banned}<rsc_colocation id="c" rsc="web" with-rsc="all" score="-5"/>`],
   ])('a resource %s that %s', (verdict, _, constraints) => {
-    const cluster = withState(load(satellite, constraints, {}, web).cluster, one => asLost(asOnline(one, untouched)))
+    const cluster = withState(load(satellite, constraints, {}, web).cluster, one => asLost(asOnline(one, emptyHistory)))
     const away = setOf([cluster.hosts.get(101) as number])
     const transition = runScheduler(asLastReported(cluster.cib, away))
     const deeds = deedsIn(cluster, independentOf(stepsIn(transition), transition.work, away))
