@@ -30,7 +30,7 @@ export function elementOf({ work, input }: Cluster, resource: number): Element |
 export function parametersOf(cluster: Cluster, { resource, host, key }: Call, operation: string): Values {
   const { work } = cluster
   if (resource === null || resourceAt(work, resource).sort !== 'Primitive') return {}
-  const about = host === null ? nobody : ({ ...emptyContext, attributes: hostAt(work, host).attributes } as About)
+  const about = host === null ? emptyContext : ({ ...emptyContext, attributes: hostAt(work, host).attributes } as About)
   const holders = [
     definitionOf(operationsOf(cluster, resource), operation, key.interval),
     ...lineage(work, resource).map(id => elementOf(cluster, id)),

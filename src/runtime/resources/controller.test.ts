@@ -60,7 +60,7 @@ function stage(initial: Cluster, kept?: NodeState) {
       absences: mapOf([]),
       seen: mapOf([]),
     }
-    other('Brings', { ring, report: rec({ ...blank, quorate: true, fresh: true, own: untouched }) })
+    other('Brings', { ring, report: rec({ ...blank, quorate: true, fresh: true, own: emptyHistory }) })
   }
   /** Completes agent calls successfully until there are no more. */
   function work(): void {

@@ -92,7 +92,7 @@ describe('a satellite in the CIB', () => {
       whyNotRemoved(withState(load(satellite).cluster, state), load('').cluster as Cluster)
     expect(removing(one => asOnline(one, emptyHistory))).toMatch(/^compute may still run/)
     expect(removing(one => one)).toMatch(/^compute may still run/)
-    expect(removing(down)).toBeUndefined()
+    expect(removing(asFenced)).toBeUndefined()
   })
 })
 
