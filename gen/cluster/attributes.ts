@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'd866eba5be94e01bb0cbfa688c3caf976f47fb75cd09ba5c1b75cecd094891e7',
+  hash: '2314a5791004eeb3c0fdeca7e0af588386a8969f4a0d8ed4292174d752b346f9',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -2924,7 +2924,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3816321f4a9b8cb291659738e18c0a3e734d114ede8762dfc10b5ac103aa6280',
+  hash: '3669132ff58ccb6ca17dec6cdf0f251333316bdc0057c45f8227ca75c734b570',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

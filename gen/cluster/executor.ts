@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'e478a8c2507fa94ee5b4e7aaaa77ea27a2ed57cd915edca0e181e6777af161da',
+  hash: 'f4352e0f19cd9e14b4583d784edfb5669ae062771823329b2f5c5665865e7113',
   config: settings.fields,
   phases: [],
   state: rules.state,

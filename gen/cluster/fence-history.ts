@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'a9a915a4ec2912fef2daba0ac43fa7d1c964271cf7647af5a4ff18096a698287',
+  hash: 'c1e2af3f16dea0d81c0d9b4efd129fc3bd1c38db97d5a989579d7ba3eeea28c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

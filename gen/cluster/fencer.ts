@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'b248cc243a344ba0bebfffa6766e6cffbfc8f1f3ffcd63b949bbb1cb3ff2d99d',
+  hash: '8d8dee583f018b8296399255a16dcf6a0d3b1974c3fc9ba70b5b6260cc47b5c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

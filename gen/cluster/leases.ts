@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '137951df5527c2b7a1dfae13a6198d8f9a520830472f0b597b6b68625fded186',
+  hash: 'd4b9914d49a7f8bd77529d920a1a7bc3c9012d83f4dfe04afd54c0a045924a20',
   config: settings.fields,
   phases: [],
   state: rules.state,

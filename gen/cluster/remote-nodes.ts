@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '0860848168c31881fb45d5258754841562fd3233cd44eaeccc47d6edcc2c493d',
+  hash: 'f2c47a667827952ef152302e0a5d394d48eb7831fa0857058989e13d0fc651eb',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

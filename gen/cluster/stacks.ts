@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '675283822d84e8126626e0de030128c8f71ed3ad05dc8a132dcab1003c4e0c56',
+  hash: 'bfa78b85ab8fb929c939e0740c019ad136bc3805cfd8eb16fe0f449bf2958849',
   config: settings.fields,
   phases: [],
   state: rules.state,

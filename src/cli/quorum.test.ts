@@ -109,7 +109,7 @@ describe('muster quorum', () => {
     // With the device's vote, 4 votes are now expected, and 2 of 4 would lose quorum.
     expect(await quorum(2, '--votes', '1', '--json')).toMatchObject({
       status: 1,
-      stdout: expect.stringContaining('so many, or so few'),
+      stdout: expect.stringContaining('quorum out of reach'),
     })
     expect((await muster('reload', '--state', stateOf(2))).status).toBe(0)
     await until(async () => (await asked(1)).totalVotes === 2 && (await asked(1)).expectedVotes === 3)

@@ -72,7 +72,7 @@ test.each([
 
 test('definitions lead into the library, and from an expectation to its property', () => {
   for (const marked of ['on ^Regular', 'ring.^seq'])
-    expect(definitionOf(at(marked))?.source.module).toBe('muster/types')
+    expect(definitionOf(at(marked))?.source.module).toBe('muster/totem/types')
   expect(definitionOf(at('violated ^low'))?.name).toBe(at('always ^low').name)
 })
 

@@ -28,7 +28,7 @@ function scopesOf(text: string) {
   return { scopes, open: stack.depth - 1 }
 }
 
-test.each(['sync', 'corosync/models/nodes', 'totem/mutants/evs', 'ticket/scenarios/ticket'])(
+test.each(['totem/sync', 'corosync/models/nodes', 'totem/mutants/evs', 'ticket/scenarios/ticket'])(
   'the grammar agrees with the lexer on %s',
   name => {
     const text = `${readFileSync(path.join(shippedFolder(), `${name}.mu`), 'utf8')}\n${[...reserved].join(' ')}`

@@ -33,22 +33,26 @@ test('the table notices when any stage of the scheduler is left out', async () =
       sources.filter(one => one.module === name),
     ),
   )
-  const scheduler = program.modules.get(name)
-  const text = emitModule(scheduler, program, { types: false })
+  // These two modules call the stages. They are linked again for each mutant, and the others come from gen/.
+  const callers = [name, 'policy/constraints/configured'].map(one => program.modules.get(one))
+  const texts = new Map(callers.map(one => [one.name, emitModule(one, program, { types: false })]))
   const imports = { ...libraries }
   for (const module of program.modules.keys())
-    imports[`gen/${module}`] = await import(path.join(packageRoot(), `dist/gen/${module}.js`))
+    if (!texts.has(module)) imports[`gen/${module}`] = await import(path.join(packageRoot(), `dist/gen/${module}.js`))
 
   // A stage is an imported function from the scheduler's state to its next state.
   const isState = type => type?.name === 'Work'
-  const stages = scheduler.uses.flatMap(({ module, names }) =>
-    program.modules
-      .get(module)
-      .fns.filter(one => names.includes(one.name) && isState(one.params[0]?.type) && isState(one.result))
-      .map(one => ({ module: `gen/${module}`, stage: one.name })),
-  )
+  const stages = callers
+    .flatMap(one => one.uses)
+    .filter(({ module }) => !texts.has(module))
+    .flatMap(({ module, names }) =>
+      program.modules
+        .get(module)
+        .fns.filter(one => names.includes(one.name) && isState(one.params[0]?.type) && isState(one.result))
+        .map(one => ({ module: `gen/${module}`, stage: one.name })),
+    )
   const differs = (changed: object) => {
-    const { schedule } = link({ textOf: () => text, libraries: { ...imports, ...changed } })(name)
+    const { schedule } = link({ textOf: module => texts.get(module), libraries: { ...imports, ...changed } })(name)
     return decisions.some(decision => {
       try {
         return graphLines({ ...decision, ...schedule(decision.input.cib) }).join() !== graphLines(decision).join()

@@ -10,9 +10,9 @@ import { folderWith, said } from './testing/folder.ts'
 
 /** `types`, `Ring` and `Sync` are names of the library too, and votequorum uses their modules. */
 const overQuorum = {
-  'spec/totem/types.mu': 'type Ring = { size: int }',
+  'spec/types.mu': 'type Ring = { size: int }',
   'spec/deep/own.mu': `
-    use totem/types: Ring  use muster/totem/types: Regular
+    use types: Ring  use muster/types: Regular
     use muster / votequorum: Votequorum
     machine Sync {
       state { last: Ring = Ring(size: 0) }
@@ -43,16 +43,13 @@ describe('a project', () => {
 
   test('gets the models that it names, with their bases', async () => {
     const { program } = await specsOf({
-      'spec/a.mu': 'use corosync/models/nodes: Three\nmodel Two of Three { expect holds }',
+      'spec/a.mu': 'use models/corosync: Three\nmodel Two of Three { expect holds }',
     })
     expect(program && [...modelsOf(program).keys()].sort()).toEqual(['RingRules', 'Three', 'Two'])
   })
 
   test('is told in its own file of two machines with one name', async () => {
-    const { diagnostics } = await specsOf({
-      'spec/a.mu': 'use muster/totem/sync: Sync',
-      'spec/b.mu': 'machine Sync {}',
-    })
+    const { diagnostics } = await specsOf({ 'spec/a.mu': 'use muster/sync: Sync', 'spec/b.mu': 'machine Sync {}' })
     expect(diagnostics.filter(one => one.severity === 'error')).toMatchObject([
       { code: 'MU021', file: expect.stringMatching(/\/spec\/b\.mu$/) },
     ])
@@ -68,8 +65,8 @@ describe('muster gen in a project', () => {
     const imports = [...text.matchAll(/^import (?:type )?\{([^}]*)\} from '(.*)'/gm)]
     expect(imports.map(one => one[2])).toEqual([
       'muster-ha/generated',
-      'muster-ha/library/types',
-      'muster-ha/library/votequorum',
+      'muster-ha/library/totem/types',
+      'muster-ha/library/votequorum/votequorum',
       '../types.js',
     ])
     expect(text).toContain('Ring as Ring$')

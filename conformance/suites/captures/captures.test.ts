@@ -76,7 +76,7 @@ describe('muster conform on captures', () => {
   test('reports the packet, the violated property and the preceding events', async () => {
     const { exit, text } = await conform(put('fallen.pcap', fileOf(fallen)))
     expect(exit).toBe(1)
-    const law = /property seqNeverFalls spec\/wire-laws\.mu:\d+:\d+: inLine\(w, token\)/
+    const law = /property seqNeverFalls spec\/totem\/properties\/wire\.mu:\d+:\d+: inLine\(w, token\)/
     expect(text).toMatch(law)
     expect(text.replace(law, 'THE LAW').split('\n')).toEqual([
       'rejected: fallen.pcap: packet 26, 1970-01-01T00:00:01.026500Z, +0.026000 s: '.concat(

@@ -78,7 +78,7 @@ describe('muster conform on logs', () => {
     const other = put('other.log', textFor([...alone(2), joins, ...formed(2, { seq: 9, from: trio, before: [2] })]))
     const { exit, text } = await conform([file, other])
     const at = [...alone(1), joins, ...wrong].findIndex(said => said.includes('(2.9)')) + 1
-    const law = /property lowestIsRep spec\/log-laws\.mu:\d+:\d+: ring\.rep == min\(viewOf\(n\)\)/
+    const law = /property lowestIsRep spec\/totem\/properties\/logs\.mu:\d+:\d+: ring\.rep == min\(viewOf\(n\)\)/
     expect(exit).toBe(1)
     expect(text).toMatch(law)
     expect(text.replace(law, 'THE LAW').split('\n')).toEqual([
@@ -115,7 +115,7 @@ describe('muster conform on logs', () => {
     const { text } = await conform(files.map(file => path.join(packageRoot(), file)))
     const lines = text
       .replaceAll(`${packageRoot()}/`, '')
-      .replace(/(log-laws\.mu):\d+:\d+/, '$1:LINE')
+      .replace(/(logs\.mu):\d+:\d+/, '$1:LINE')
       .split('\n')
     const expected = shown.trimEnd().split('\n').slice(0, -1)
     expect(expected.length).toBe(5)

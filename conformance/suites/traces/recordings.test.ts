@@ -54,7 +54,7 @@ describe('the recordings', () => {
     const text = report(check(linesOf(forged, machineOf))).replace(/\u001b\[\d+m/g, '')
     expect(text).toMatch(/^rejected at .*\.jsonl:\d+:\d+, event \d+ of node \d, \d+ ms: Mcast from \d\n/)
     expect(text).toContain('\n  expected: 2\n  found:    1\n')
-    expect(text).toMatch(/\n {2}assignment spec\/votequorum\.mu:\d+:\d+: quorum := kept\(majority\(/)
+    expect(text).toMatch(/\n {2}assignment spec\/votequorum\/votequorum\.mu:\d+:\d+: quorum := kept\(majority\(/)
     expect(text).toMatch(
       /\n {2}accepted before it: \d+ events of 3 nodes with 3 process starts, 0 crashes\n {2}checked against: /,
     )

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '13d3696547b16e4aa8bcc7bc4d0b8286caee6e84a5998bd5359284b6980ec742',
+  hash: '465b69b78636bd0c8a9f7785af7f38a4b036b42bdef0aa0547f01a0ee03f843c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'aa98ff67c1d8483cfe14d81327e4e7cc7c9453818988581ae47eae7eb2ca92fc',
+  hash: '130ec4dbe7d4ce3c4415186afae6ec51b681f63fc9885e44144c9de6d74ddc2d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f316307d962975b2a3e92a53a209d7f54db5b44cba1ea8e4c76ede6c3af81e95',
+  hash: '28e34b56613ec2f7e0bf5fde42cf06fb7b80ab529de8f62ad48e190f66955f0d',
   config: settings.fields,
   phases: [],
   state: rules.state,

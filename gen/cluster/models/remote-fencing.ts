@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '24578fcb604716c119832b18dd19cf7688d738c7c5dea01bf7aac619e0f6a9cc',
+  hash: '1c335866f4256d3de12d891b1a6bb7302cb81785bab4148eac3412b0a1b13859',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'be9a7b78884d1c1d6b162f792560e467b9616cdfc573b3d4d1f7caa2aa25931e',
+  hash: 'c6a27aa0f79156952602a950cbd5f5d6ced29bd0f654b5feffc96c46753e6d93',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'b97ce6a4e3dc54ae19845acaa23391b5be00aa870f30156f5fbd5618d468b370',
+  hash: '08171e4118cbea7841ff22e5f11a156446704f2e5d836da2281d360620dddd7d',
   config: settings.fields,
   phases: [],
   state: rules.state,

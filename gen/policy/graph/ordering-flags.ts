@@ -353,23 +353,23 @@ export function stopUnpairedInstance(given2: Work_, i: number, next: number): Wo
 }
 
 /** Applies one flag to the two actions themselves, ignoring members. (spec/policy/graph/ordering-flags.mu:238) */
-export function applyFlag(given2: Work_, first2: number, next: number, flags: Flags, orderFlag: Bond): Work_ {
+export function applyFlag(given2: Work_, first2: number, next: number, flags: Flags, flag: Bond): Work_ {
   const a = itemAt(given2.actions, first2, '239:11')
   const b = itemAt(given2.actions, next, '240:11')
-  if (orderFlag === 'Implies') return b.optional && !flags.optional && !a.migratable
+  if (flag === 'Implies') return b.optional && !flags.optional && !a.migratable
     ? makeRequired(given2, next, first2)
     : given2
-  if (orderFlag === 'Restarts') return applyIntermediateStop(given2, first2, next)
-  if (orderFlag === 'Implied') return applyThenImpliesFirst(given2, first2, next, flags)
-  if (orderFlag === 'ImpliedPromoted') return !b.optional && roleAt(given2, next) === promoted
+  if (flag === 'Restarts') return applyIntermediateStop(given2, first2, next)
+  if (flag === 'Implied') return applyThenImpliesFirst(given2, first2, next, flags)
+  if (flag === 'ImpliedPromoted') return !b.optional && roleAt(given2, next) === promoted
     ? propagateUnmigratable(makeRequired(given2, first2, next), first2, next)
     : given2
-  if (orderFlag === 'Blocks') return b.runnable && !flags.runnable
+  if (flag === 'Blocks') return b.runnable && !flags.runnable
     ? makeUnmigratable(blockBy(given2, next, first2), next, first2)
     : given2
-  if (orderFlag === 'Migrates') return applyUnmigratableThenBlocks(given2, first2, next)
-  if (orderFlag === 'Else') return a.runnable ? given2 : clearPseudo(makeUnmigratable(given2, next, first2), next)
-  if (orderFlag === 'OneWay') return applyAsymmetric(given2, first2, next)
+  if (flag === 'Migrates') return applyUnmigratableThenBlocks(given2, first2, next)
+  if (flag === 'Else') return a.runnable ? given2 : clearPseudo(makeUnmigratable(given2, next, first2), next)
+  if (flag === 'OneWay') return applyAsymmetric(given2, first2, next)
   return given2
 }
 

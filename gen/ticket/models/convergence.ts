@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '313af90b67d23c4a79bb318a5eaf6b42b24c004728c961be9f8c90f73abbf59d',
+  hash: '34cd5eadcd0a829de5d5a6274120c42a019a6e5fac648a1f7e8561cfff0abaed',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'f4fbedef21126587cd60b2c9774a22cfe7df59b86d6b676e60584c5e99efc4ac',
+  hash: '525982d3b516634d7e98d4b96650e9e9dcdbc0ac40625477e8f9bc582fcd3826',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -46,7 +46,8 @@ mutant InstallsAtOnce of ViewFilter on Late2Resets {
 
 /// Messages of the last generation are still taken while the next one is agreed on.
 mutant TakesOldMessages of ViewFilter on Late2Says {
-  change `when phase == Stable and standing == Active else "no view is open"` to `when standing == Active else "no view is open"`
+  change `when phase == Stable and standing == Active else "no view is open"` to `when standing == Active else
+    "no view is open"`
   caught by receivesWhenOpen
 }
 

@@ -235,10 +235,10 @@ fn stopUnpairedInstance(given: SchedulerState, i: int, next: int): SchedulerStat
 }
 
 /// Applies one flag to the two actions themselves, ignoring members.
-fn applyFlag(given: SchedulerState, first: int, next: int, flags: ActionFlags, orderFlag: OrderingFlag): SchedulerState {
+fn applyFlag(given: SchedulerState, first: int, next: int, flags: ActionFlags, flag: OrderingFlag): SchedulerState {
   let a = given.actions[first]
   let b = given.actions[next]
-  return match orderFlag {
+  return match flag {
     FirstImpliesThen =>
       if b.optional and not flags.optional and not a.migratable then makeRequired(given, next, first) else given
     IntermediateStop => applyIntermediateStop(given, first, next)

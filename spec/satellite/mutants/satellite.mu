@@ -25,7 +25,8 @@ mutant ForgetsWhatItSent of Satellite on Satellites32 {
 
 /// The number of a satellite's last delivered message is not carried over to the next ring.
 mutant ForgetsWhatWasTold of Parent on Satellites32 {
-  change `k with { owner: ownerAfterSync(s, k.owner),` to `k with { deliveredUpTo: 0, owner: ownerAfterSync(s, k.owner),`
+  change `k with { owner: ownerAfterSync(s, k.owner),` to `k with { deliveredUpTo: 0, owner: ownerAfterSync(s,
+    k.owner),`
   caught by whole
 }
 
@@ -78,13 +79,15 @@ mutant QuorumByClaim of Satellite on SatellitesReboot {
 
 /// Restarted parents wait for a satellite's first message, which was delivered long ago.
 mutant CountsFromOne of Parent on SatellitesRestart {
-  change `if restarted or aheadOfTable then acknowledged else prior.deliveredUpTo` to `if restarted then 0 else prior.deliveredUpTo`
+  change `if restarted or aheadOfTable then acknowledged else prior.deliveredUpTo` to `if restarted then 0 else
+    prior.deliveredUpTo`
   caught by heard
 }
 
 /// A satellite delivers the duplicates that restarted parents forward.
 mutant DeliversAgain of Satellite on SatellitesRetold {
-  change `when not isDuplicate(get(deliveredIds, from), messageId, payload) else "the message was delivered before a gap"` to ``
+  change `when not isDuplicate(get(deliveredIds, from), messageId, payload) else "the message was delivered
+    before a gap"` to ``
   caught by once
 }
 
@@ -204,7 +207,8 @@ mutant LeavesParentUntold of Satellite on SatellitesRivals {
 
 /// A parent that rejoins has missed messages of a satellite, but its groups do not see the satellite leave.
 mutant ReturnsWithoutGap of Parent on SatellitesReturn {
-  change `if theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch { reconcileProcesses(s, {}) }` to ``
+  change `if theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch {
+    reconcileProcesses(s, {}) }` to ``
   caught by noHiddenGap
 }
 

@@ -48,7 +48,7 @@ scenario "an owner that restarts gets it back in a new term" on TicketGiven {
 }
 
 scenario "with a registry a site has time to stop before the next one may start" on TicketGiven with {
-  keeps: Registry,
+  protocol: Registry,
   acquireAfter: 2s
 } {
   run GrantTicket(immediate: true) at 1
@@ -65,7 +65,7 @@ scenario "with a registry a site has time to stop before the next one may start"
   expect 2.granted
 }
 
-scenario "a revoke that waits survives a restart" on TicketGiven with { keeps: Registry, acquireAfter: 2s } {
+scenario "a revoke that waits survives a restart" on TicketGiven with { protocol: Registry, acquireAfter: 2s } {
   run GrantTicket(immediate: true) at 1
   settle for 2s
   run RevokeTicket at 1
@@ -76,7 +76,7 @@ scenario "a revoke that waits survives a restart" on TicketGiven with { keeps: R
 }
 
 scenario "a former owner does not reacquire a ticket that was revoked while it was down" on TicketGiven with {
-  keeps: Registry,
+  protocol: Registry,
   acquireAfter: 2s
 } {
   run GrantTicket(immediate: true) at 1
@@ -92,7 +92,7 @@ scenario "a former owner does not reacquire a ticket that was revoked while it w
 }
 
 scenario "a ticket that has no owner when all members stop gets one when they start" on TicketGiven with {
-  keeps: Registry,
+  protocol: Registry,
   acquireAfter: 2s
 } {
   run GrantTicket(immediate: true) at 1
@@ -111,7 +111,7 @@ scenario "a ticket that has no owner when all members stop gets one when they st
 }
 
 scenario "two followers do not prolong the lease of a dead owner" on TicketGiven with {
-  keeps: Registry,
+  protocol: Registry,
   acquireAfter: 2s,
   sites: { 1, 2, 3 },
   arbitrators: {}
@@ -126,7 +126,7 @@ scenario "two followers do not prolong the lease of a dead owner" on TicketGiven
 }
 
 scenario "at the first start --immediate does not wait for a site that is down" on TicketGiven with {
-  keeps: Registry,
+  protocol: Registry,
   acquireAfter: 2s
 } {
   crash 2
@@ -152,7 +152,7 @@ scenario "a grant from before the start expires at a site that is cut off" on Ti
 }
 
 scenario "a revoke whose owner is cut off completes when a majority knows" on TicketGiven with {
-  keeps: Registry,
+  protocol: Registry,
   acquireAfter: 2s
 } {
   run GrantTicket(immediate: true) at 1

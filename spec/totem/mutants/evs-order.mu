@@ -33,7 +33,8 @@ mutant ForgetsWhatCompanionsKnow of Evs on Safe3Split {
 
 /// Messages from nodes in another partition are dropped, although those nodes may have delivered them as safe.
 mutant DropsWhatOthersKnow of Evs on Safe3Split {
-  change `if m.from in transitional or not gap { deliverMessage(m) }` to `if m.from in transitional { deliverMessage(m) }`
+  change `if m.from in transitional or not gap { deliverMessage(m) }` to `if m.from in transitional {
+    deliverMessage(m) }`
   caught by safeForAll
 }
 

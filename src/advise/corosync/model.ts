@@ -92,8 +92,8 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
 `,
   )
   const used = [
-    ...(leaves ? ['use totem/types: Leave', 'use votequorum/votequorum: ShutDown'] : []),
-    ...(commands > 0 ? ['use votequorum/votequorum: SetExpectedVotes, CancelWaitForAll'] : []),
+    ...(leaves ? ['use totem/types: Leave', 'use votequorum/messages: ShutDown'] : []),
+    ...(commands > 0 ? ['use votequorum/messages: SetExpectedVotes, CancelWaitForAll'] : []),
   ]
   return {
     text: `${[...used, ...uses].join('\n')}\n\n${models.join('\n')}`,
@@ -147,7 +147,7 @@ function withDevice(
   return {
     uses: [
       'use totem/sync: Speak',
-      'use votequorum/votequorum: Device',
+      'use votequorum/messages: Device',
       `use votequorum/models/conf-device: ${conf}, DeviceOptions, VotingWithDevice, Arbiters, Met, Say, Hear, LoseArbiter`,
     ],
     bases: { options: 'DeviceOptions', conf },

@@ -29,16 +29,16 @@ describe('muster gen', () => {
 
   test('writes everything once, finds what was edited, missing or left over, and leaves alone what is not ours', () => {
     expect(brought(folder, files, false)).toBe(0)
-    const text = readFileSync(path.join(folder, 'types.ts'), 'utf8')
+    const text = readFileSync(path.join(folder, 'totem/types.ts'), 'utf8')
     expect(readFileSync(path.join(folder, 'examples/raft.ts'), 'utf8')).toContain('export const Raft')
-    writeFileSync(path.join(folder, 'types.ts'), `${text}// a word\n`)
+    writeFileSync(path.join(folder, 'totem/types.ts'), `${text}// a word\n`)
     rmSync(path.join(folder, 'votequorum.md'))
     mkdirSync(path.join(folder, 'old'))
     writeFileSync(path.join(folder, 'old/gone.ts'), text)
     writeFileSync(path.join(folder, 'notes.md'), '# Notes\n')
     expect(driftOf(folder, files)).toEqual([
       { file: 'old/gone.ts', how: 'stale' },
-      { file: 'types.ts', how: 'changed' },
+      { file: 'totem/types.ts', how: 'changed' },
       { file: 'votequorum.md', how: 'missing' },
     ])
     expect(brought(folder, files, true)).toBe(1)

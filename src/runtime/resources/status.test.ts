@@ -153,7 +153,7 @@ test('the notes explain why the cluster does nothing', () => {
   expect(notes(cib(device), unseen => unseen)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])
   const both = statusOf(clusterIn(cib(device)).cib.nodes.items.map(lost), clusterIn(cib(device)).cib).notes
   expect(both).toContainEqual(expect.stringMatching(/^Resources are recovered after alpha, .* have been fenced/))
-  expect(notes(cib(device), down)).toEqual([])
+  expect(notes(cib(device), asFenced)).toEqual([])
   expect(notes(option('stonith-enabled', 'false'), lost)).toEqual([])
   expect(notes(option('maintenance-mode', 'true'))).toEqual([expect.stringContaining('maintenance-mode is on')])
   expect(notes(option('stop-all-resources', 'true'))).toEqual([expect.stringContaining('stop-all-resources is on')])

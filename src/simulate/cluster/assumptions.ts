@@ -5,7 +5,7 @@ import { reachDevices } from './setup.ts'
 import { faultOn, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
 
 /**
- * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
+ * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
  * not always satisfy that assumption, so this records whether they did.
  */
 interface Assumptions {

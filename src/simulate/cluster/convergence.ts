@@ -8,7 +8,7 @@ import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
 import { faultOn, isRunning, type Machine, memberOf, type Process, type World } from './world.ts'
 
-/** Feeds the monitor of `spec/ticket/convergence.mu`. */
+/** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
 interface Convergence {
   /** Whether the members have converged, or the assumptions do not hold. With `overdue`, it is a violation if not. */
   readonly hasConverged: (overdue: boolean) => boolean

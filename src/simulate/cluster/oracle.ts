@@ -21,7 +21,7 @@ export const monitors = [
   'QuorumOfItsRing',
 ]
 
-/** Reports the ground truth to the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu`. */
+/** Reports the ground truth to the monitors of `spec/cluster/properties.mu`, `spec/ticket/properties/convergence.mu` and `spec/votequorum/properties.mu`. */
 export interface Oracle {
   /** Sends a signal to the monitors that span all sites. `text` describes the violation, if the signal causes one. */
   readonly sendSignal: (signal: Named, text: () => string) => void

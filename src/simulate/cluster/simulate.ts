@@ -52,7 +52,7 @@ export interface Tally {
   steps: number
   /** Simulated time in milliseconds. */
   simulated: number
-  /** The number of runs in which a resource was active at two sites, under faults that `spec/promises.mu` excludes. */
+  /** The number of runs in which a resource was active at two sites, under faults that `spec/cluster/properties.mu` excludes. */
   excused: number
 }
 

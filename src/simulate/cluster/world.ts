@@ -111,7 +111,7 @@ export interface Datagram extends Named {
 interface Observer {
   readonly power?: (machine: Machine) => void
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
-  /** Receives the actions of agents, as signals of `spec/promises.mu`. */
+  /** Receives the actions of agents, as signals of `spec/cluster/properties.mu`. */
   readonly agent?: (machine: Machine, signal: object) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
