@@ -2,14 +2,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 
-/** What a linter does not know: who may import whom, what pure folders may not call, how long a file may be. */
+/** These tests check rules that the linter cannot: the direction of imports, the purity of folders, and the length of files. */
 const root = path.resolve(import.meta.dirname, '..')
 
 const language = ['core', 'lang']
 const ring = ['os', 'core', 'trace', 'formats', 'gen', 'runtime/host']
 const groups = [...ring, 'specs', 'runtime/ring']
 const running = [...groups, 'runtime/protocol', 'runtime/groups', 'runtime/control', 'runtime/daemon']
-/** New services, a room for each. */
+/** The services, each in its own folder. */
 const services = [
   'runtime/tickets',
   'runtime/satellites',
@@ -39,7 +39,7 @@ const anything = [
   ...['launch', 'api', ...running, ...services, 'simulate', 'runtime/model'],
 ]
 
-/** Who may import whom; a folder may import itself. The rooms of `runtime` are folders of their own. */
+/** The folders that each folder may import, besides itself. Each subfolder of `runtime` counts separately. */
 const mayImport: Record<string, readonly string[]> = {
   core: [],
   gen: ['core'],
@@ -210,7 +210,7 @@ describe('tidy', () => {
 
   test('core, explore and gen use no clock, no randomness, no I/O and nothing asynchronous', () => {
     const wrong = code
-      // The list of all machines is no part of any: who loads one awaits it.
+      // The index of machines is exempt, because it loads them asynchronously.
       .filter(source => pure.includes(source.folder) && source.file !== 'gen/index.ts')
       .flatMap(source => {
         const bare = source.text.replace(/\/\*[\s\S]*?\*\/|\/\/.*|`(?:\\.|[^`\\])*`|'(?:\\.|[^'\\\n])*'/g, text =>
@@ -261,7 +261,7 @@ describe('tidy', () => {
     expect(code.map(source => source.file).filter(file => !seen.has(file))).toEqual([])
   })
 
-  test('nothing beside the five folders lies at the top', () => {
+  test('the root holds only the known files and folders', () => {
     const known =
       /^(package(-lock)?\.json|spec|src|gen|conformance|traces|README\.md|LICENSE|tsconfig\.json|biome\.json|vitest\.config\.ts|node_modules|dist|coverage|\..*)$/
     expect(readdirSync(root).filter(name => !known.test(name))).toEqual([])
@@ -271,12 +271,12 @@ describe('tidy', () => {
 interface Link {
   readonly page: string
   readonly to: string
-  /** What it leads to, from the root; without an anchor that is the page as a whole. */
+  /** The path of the target, from the root. */
   readonly file: string
   readonly anchor?: string
 }
 
-/** Headings, as GitHub names them: the second of a name ends with -1. */
+/** Returns the anchors of the headings, as GitHub forms them: the first repetition ends with -1. */
 function anchorsOf(text: string): Set<string> {
   const anchors = new Set<string>()
   for (const [, heading = ''] of bare(text).matchAll(/^#{1,6} +(.*)$/gm)) {
@@ -293,7 +293,7 @@ function anchorsOf(text: string): Set<string> {
   return anchors
 }
 
-/** Without blocks of code: what looks like a heading or a link there is none. */
+/** Removes code blocks, whose text may look like headings or links. */
 function bare(text: string): string {
   return text.replace(/^```[\s\S]*?^```/gm, '')
 }
@@ -326,7 +326,7 @@ describe('the pages', () => {
   )
   const links = [...pages].flatMap(([page, text]) => linksOf(page, text))
 
-  /** Of a page a heading; of a source a line. */
+  /** Checks that an anchor names a heading of a page, or a line of a source file. */
   const has = (file: string, anchor: string | undefined) => {
     if (anchor === undefined) return true
     const page = pages.get(file)
@@ -334,15 +334,15 @@ describe('the pages', () => {
     return Number(anchor.slice(1)) <= readFileSync(path.join(root, file), 'utf8').split('\n').length
   }
 
-  test('link to what is there', () => {
+  test('link only to existing files and anchors', () => {
     const wrong = links.filter(({ file, anchor }) => !existsSync(path.join(root, file)) || !has(file, anchor))
     expect(links.length).toBeGreaterThan(50)
     expect(wrong.map(({ page, to }) => `${page}: ${to}`)).toEqual([])
   })
 
-  test('are all reached from README.md, but for those of gen/', () => {
+  test('are all reached from README.md, except those of gen/', () => {
     const seen = new Set(['README.md'])
-    // What is added while a set is walked is walked, too.
+    // The loop also visits the pages that it adds.
     for (const page of seen)
       for (const link of links) if (link.page === page && pages.has(link.file)) seen.add(link.file)
     expect([...pages.keys()].filter(name => !name.startsWith('gen/') && !seen.has(name))).toEqual([])

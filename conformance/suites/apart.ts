@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { SuiteOptions, SuiteResult } from './suite.ts'
 
-/** What these suites find when another process runs them. Throws when it ends without an answer. */
+/** Runs suites in a child process and returns their results. Throws if the process ends without a report. */
 export async function apart(names: readonly string[], { corpus }: SuiteOptions): Promise<readonly SuiteResult[]> {
   const main = fileURLToPath(new URL('../main.js', import.meta.url))
   const env = { ...process.env, ...(corpus !== undefined && { MUSTER_CORPUS: corpus }) }
@@ -18,7 +18,7 @@ export async function apart(names: readonly string[], { corpus }: SuiteOptions):
     child.once('close', (code, signal) => resolve(code ?? signal ?? 'nothing'))
   })
   process.off('exit', end)
-  // 1: something does not match, and the answer says what.
+  // Exit code 1 means that a suite failed, which the report describes.
   if (how !== 0 && how !== 1) throw new Error(`the process that ran ${names.join(', ')} ended with ${how}`)
   return (JSON.parse(text) as { readonly suites: readonly SuiteResult[] }).suites
 }

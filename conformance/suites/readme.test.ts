@@ -40,10 +40,10 @@ function examplesOf(page: string): Example[] {
   )
 }
 
-/** What takes more than some seconds. `.ci/run` sees to it. */
+/** Commands that take more than a few seconds. `.ci/run` runs them. */
 const dear = /--matrix|--fix|qdevice|mutate|Clusters|TwoPhase8|--resume|TicketRegistry|gen --check|fmt --check/
 
-/** As the shell takes a line apart. */
+/** Splits a line into words with the shell. */
 function wordsOf(command: string): string[] {
   const { stdout } = spawnSync('bash', ['-c', `printf '%s\\0' ${command}`], { cwd: packageRoot(), encoding: 'utf8' })
   return stdout.split('\0').slice(0, -1)

@@ -60,7 +60,7 @@ describe('the conformance suites', () => {
     expect([exit, text()]).toEqual([0, 'matched quorum-table: 1 of 1 scenarios, 3 comparisons\n'])
   })
 
-  it('say step by step what differs, and exit 1', async () => {
+  it('report each difference step by step, and exit 1', async () => {
     const { exit, text } = await suite(['vqsim'], { corpus })
     expect(exit).toBe(1)
     expect(text()).toBe(
@@ -68,17 +68,17 @@ describe('the conformance suites', () => {
     )
   })
 
-  it('find the same in a process of their own', async () => {
+  it('give the same results in a child process', async () => {
     const { text } = await suite(['quorum-table', 'vqsim'], { corpus, json: true })
     expect(await apart(['vqsim', 'quorum-table'], { corpus })).toEqual(JSON.parse(text()).suites)
   })
 
-  it('are those with daemons, or the others, where that is asked', async () => {
+  it('can be limited to those with or without daemons', async () => {
     const { exit, text } = await suite(['quorum-table', 'live'], { corpus, daemons: false })
     expect([exit, text()]).toEqual([0, 'matched quorum-table: 1 of 1 scenarios, 3 comparisons\n'])
   })
 
-  it('say where a configuration cannot be read', async () => {
+  it('report the position of an error in a configuration', async () => {
     // Without a path no corosync is found, and none is asked about random files.
     vi.stubEnv('PATH', '')
     const { exit, text } = await suite(['corosync-conf'], { corpus, json: true })
@@ -107,7 +107,7 @@ describe('the conformance suites', () => {
     expect((await suite(['vqsim'], { ...options, maySkip: ['vqsim'] })).exit).toBe(0)
   })
 
-  it('refuse suites and folders that are not there', async () => {
+  it('refuse suites and folders that do not exist', async () => {
     expect(await suite(['nonsense'], {})).toMatchObject({ exit: 4 })
     expect(await suite([], { corpus: path.join(corpus, 'nowhere') })).toMatchObject({ exit: 4 })
   })

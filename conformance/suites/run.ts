@@ -50,7 +50,7 @@ import { recordTraces, traces } from './traces/suite.ts'
 import { viewer } from './viewer/suite.ts'
 import { wire } from './wire/suite.ts'
 
-/** Muster against the outside world: what other programs were seen to do, and what its own nodes recorded. */
+/** The conformance suites, by name. They compare Muster with other programs and with the recordings of its own nodes. */
 export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<SuiteResult>>> = {
   'quorum-table': quorumTable,
   'quorum-logs': quorumLogs,
@@ -101,7 +101,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   runtime,
 }
 
-/** These run daemons, wait for them and measure: one at a time. All others compute. */
+/** These suites run daemons and measure time, so they run one at a time. All others only compute. */
 const daemons = [
   'tickets-live',
   'sites',
@@ -132,9 +132,7 @@ export interface Options {
   readonly write: (text: string) => void
 }
 
-/**
- * Runs these suites, or all. Exit codes: 0 all that was played matches, 1 something does not, 4 misuse.
- */
+/** Runs the named suites, or all. Exit codes: 0 if all scenarios match, 1 if one differs, 4 for misuse. */
 export async function run(names: readonly string[], options: Options): Promise<number> {
   const unknown = names.filter(name => !Object.hasOwn(suites, name))
   if (unknown.length > 0) {
@@ -174,14 +172,14 @@ function recapOf(failed: readonly SuiteResult[]): string {
   return `\nFailed:\n${lines.join('\n')}\n`
 }
 
-/** For a user, a suite without its peer or its recordings says so, and that is no failure. In CI no check passes by being absent. */
+/** A suite that lacks its peer or its recordings is normally skipped. With `maySkip`, as in CI, it fails unless it is listed. */
 function failingIfRequired(result: SuiteResult, maySkip: readonly string[] | undefined): SuiteResult {
   const { skipped, ...rest } = result
   if (skipped === undefined || maySkip === undefined || maySkip.includes(result.suite)) return result
   return { ...rest, played: 1, failures: [{ name: 'it must not be skipped here', lines: [skipped] }] }
 }
 
-/** In the order of their names here. Those that compute do so beside those that mostly wait, where there is a processor for each. */
+/** Returns results in the order of `names`. With two processors, the suites that compute run in parallel to those with daemons. */
 async function resultsOf(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
   const waiting = names.filter(name => daemons.includes(name))
   const computing = names.filter(name => !daemons.includes(name))

@@ -1,17 +1,17 @@
-/** What a suite found. `played` and `matched` count scenarios; every difference is in `failures`, step by step. */
+/** The result of a suite. `played` and `matched` count scenarios; `failures` lists every difference, step by step. */
 export interface SuiteResult {
   readonly suite: string
   readonly matched: number
   readonly played: number
-  /** Where not all match yet: how many do, at least. */
+  /** The minimum number of scenarios that must match, if not all do yet. */
   readonly pinned?: number
-  /** Single comparisons within the scenarios. */
+  /** The number of single comparisons within the scenarios. */
   readonly looks: number
   readonly failures: readonly { readonly name: string; readonly lines: readonly string[] }[]
   readonly leftOut: readonly { readonly name: string; readonly reason: string }[]
-  /** What else there is to say, counts by kind for example; one line each. */
+  /** Further lines for the report, such as counts by kind. */
   readonly told?: readonly string[]
-  /** Nothing was played at all, and why. */
+  /** The reason why the suite did not run at all. */
   readonly skipped?: string
 }
 

@@ -12,7 +12,7 @@ import { isSpecFile, packageRoot } from '../specs/project.ts'
 export interface Analysis {
   readonly sources: readonly Source[]
   readonly diagnostics: readonly Diagnostic[]
-  /** Of the files that parse. With errors, the program has whatever could be given a type. */
+  /** The trees of the files that parse. If there are errors, `program` holds the parts that could be typed. */
   readonly trees: readonly SourceTree[]
   readonly program: TProgram
   readonly pathOf: (source: { readonly file: string }) => string
@@ -21,7 +21,7 @@ export interface Analysis {
 /** The texts of open documents, by path. */
 export type Buffers = ReadonlyMap<string, string>
 
-/** What a file is checked with: the `spec` folder that it lies in, or else itself with the neighbours that it uses. */
+/** The unit in which a file is checked: its enclosing `spec` folder, or else the file itself with the neighbours that it uses. */
 export function unitOf(file: string): string {
   for (let folder = path.dirname(file); folder !== path.dirname(folder); folder = path.dirname(folder))
     if (path.basename(folder) === 'spec') return folder

@@ -6,18 +6,18 @@ import { packageRoot, type Source } from '../specs/load.ts'
 
 export interface ModelCheck {
   readonly holds: boolean
-  /** The verdict with its counts, or why there is none. */
+  /** The verdict with its counts, or the error message. */
   readonly summary: string
-  /** All that `muster check` printed. */
+  /** The whole output of `muster check`. */
   readonly text: string
   /** The HTML file of the first counterexample. */
   readonly page: string | undefined
 }
 
-/** An endless model must not go on unseen for as long as the editor does. */
+/** Limits the search, so that a model with unbounded states does not run for as long as the editor. */
 const mostSeconds = 120
 
-/** Explores a model of these texts, saved or not, in an empty folder. A process of its own keeps the server answering. */
+/** Copies the texts, saved or not, to an empty folder and checks a model there. A child process keeps the server responsive. */
 export function checkModel(
   model: string,
   sources: readonly Source[],

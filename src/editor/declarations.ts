@@ -4,14 +4,14 @@ import { bindingTestIn } from '../lang/elaborate/sugar.ts'
 import type { Expr, Ident, Pattern, TreeNode } from '../lang/tree.ts'
 import { descendants, type Syntax } from './syntax.ts'
 
-/** Where a name is introduced. */
+/** The declaration of a name. */
 export interface Declaration {
   readonly source: SourceTree
   readonly name: Ident
   readonly sort: Sort
-  /** Its text; just the name where no type is written. */
+  /** The node that declares it, or just the name if no type is written. */
   readonly node: TreeNode & { readonly doc?: readonly string[] }
-  /** Where the name alone means it; absent for what is only reached through its owner. */
+  /** The range in which the unqualified name is visible. It is absent if the name is reached only through its owner. */
   readonly scope: Scope | undefined
   /** The machine, model, record, case or function that it is part of. */
   readonly owner: string | undefined
@@ -96,7 +96,7 @@ function declared(node: Syntax, parent: Scope): Introduced[] {
   }
 }
 
-/** Locals: their types are inferred. */
+/** The local variables that a node binds. Their types are inferred. */
 function bound(node: Syntax, parent: Scope): Introduced[] {
   const locals = (names: readonly (Ident | undefined)[], scope: Scope): Introduced[] =>
     names.flatMap(name => (name ? [{ sort: 'local', name, node: name, scope }] : []))

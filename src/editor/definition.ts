@@ -12,7 +12,7 @@ export interface Cursor extends Occurrence {
   readonly source: SourceTree
 }
 
-/** What the place of a name tells about its declaration. With `owners` it is a part of one of these, whatever is in scope. */
+/** The sorts of declaration that a name's context allows. With `owners`, it must belong to one of them, regardless of scope. */
 interface Wanted {
   readonly sorts: readonly Sort[]
   readonly owners?: readonly (string | undefined)[]
@@ -53,7 +53,7 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
   )
 }
 
-/** There the machines and signals of a stack may be named without a `use`. */
+/** Within these nodes, the machines and signals of a stack may be named without a `use`. */
 const speaksOfNodes = ({ kind }: Syntax) => kind === 'model' || kind === 'scenario' || kind === 'dot' || kind === 'part'
 
 /** This module, the other files of its machines, and all that they use, the nearest first. */
@@ -136,7 +136,7 @@ function wantedAt(cursor: Cursor): Wanted {
   }
 }
 
-/** A phase or a case may be called as a message is. */
+/** Resolves a capitalised name. A phase or a case may have the same name as a message. */
 function upperAt(cursor: Cursor): Wanted {
   const [node] = cursor.around
   if (!node) return values

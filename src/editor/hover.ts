@@ -3,7 +3,7 @@ import type { Declaration } from './declarations.ts'
 import { type Cursor, definitionOf, typesAround } from './definition.ts'
 import type { Syntax } from './syntax.ts'
 
-/** In Markdown: the declaration with its documentation, or the type that was inferred. */
+/** Returns Markdown: the declaration with its documentation, or the inferred type. */
 export function hoverOf(cursor: Cursor): string | undefined {
   const declaration = definitionOf(cursor)
   const code = declaration && declaration.sort !== 'local' ? headOf(declaration) : inferred(cursor, declaration)

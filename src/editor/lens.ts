@@ -9,7 +9,7 @@ import { rangeOf, type Workspace } from './workspace.ts'
 /** Its arguments are the URI of a document and the name of a model in it. */
 export const checkCommand = 'muster.checkModel'
 
-/** "check this model" above each model that can be explored. */
+/** Offers "check this model" above each model that can be explored. */
 export function serveLenses(connection: Connection, workspace: Workspace, showsDocuments: () => boolean): void {
   const tell = (type: MessageType, message: string) =>
     connection.sendNotification(ShowMessageNotification.type, { type, message })
@@ -19,7 +19,7 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
     const models = found.analysis.program.modules.get(found.source.module)?.models ?? []
     return models.filter(model => !model.world.running).map(model => ({ ...found, model }))
   }
-  // A page stays for as long as the server: a browser may load it again.
+  // Counterexample pages are kept until the server exits, because a browser may reload them.
   const checks: { readonly folder: string; readonly stop: AbortController }[] = []
   process.once('exit', () => {
     for (const { folder, stop } of checks) {

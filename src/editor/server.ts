@@ -28,7 +28,7 @@ const capabilities: ServerCapabilities = {
   executeCommandProvider: { commands: [checkCommand] },
 }
 
-/** The language server, on a connection that is not listening yet. */
+/** Starts the language server. `workspace` analyses the open documents; `definition`, `hover` and `lens` answer requests. */
 export function serve(connection: Connection): void {
   const documents = new TextDocuments(TextDocument)
   const workspace = new Workspace(documents)
@@ -67,7 +67,7 @@ export function serve(connection: Connection): void {
   connection.listen()
 }
 
-/** What to call after each change: diagnostics follow, and those of files that are no longer looked at are taken back. */
+/** Returns a debounced change handler. It publishes diagnostics, and clears those of files that are no longer analysed. */
 function publisher(connection: Connection, workspace: Workspace): () => void {
   let timer: NodeJS.Timeout | undefined
   let published: string[] = []

@@ -26,17 +26,17 @@ export interface Occurrence {
   readonly around: readonly Syntax[]
 }
 
-/** A cursor right behind the last character counts. */
+/** A cursor just after the last character counts as inside. */
 export function covers(span: Pick<Span, 'start' | 'end'>, offset: number): boolean {
   return span.start <= offset && offset <= span.end
 }
 
-/** Every node and every name below a value, with what is around it. */
+/** Yields every node and name below a value, with its ancestors. */
 export function* descendants(
   value: object,
   around: readonly Syntax[] = [],
 ): Generator<[Syntax | tree.Ident, readonly Syntax[]]> {
-  // A step of a place has a kind too, but belongs to its assignment.
+  // A step in an assignment's target has a kind too, but belongs to the assignment.
   const isNode = 'span' in value && 'kind' in value && value.kind !== 'field' && value.kind !== 'key'
   if (isNode || ('span' in value && 'text' in value)) yield [value as Syntax | tree.Ident, around]
   const inside = isNode ? [value as Syntax, ...around] : around

@@ -3,14 +3,14 @@ import type { Ident } from '../lang/tree.ts'
 import type { Slot, TExpr, TModule, TStmt, Type } from '../lang/typed.ts'
 import { covers } from './syntax.ts'
 
-/** What the checker found out about one module, by place. */
+/** The type checker's results for one module, by source span. */
 export interface Types {
   readonly at: (span: Span) => TExpr | TStmt | undefined
-  /** Of a local, given where it is bound. */
+  /** Returns the type of a local variable, given the name that binds it. */
   readonly ofLocal: (name: Ident) => Type | undefined
 }
 
-/** These lead to what is declared elsewhere. */
+/** The walk skips these fields, which refer to declarations elsewhere. */
 const references = new Set([
   'span',
   'type',

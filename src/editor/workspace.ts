@@ -14,7 +14,7 @@ import { type Analysis, analyse, unitOf } from './analysis.ts'
 import type { Cursor } from './definition.ts'
 import { occurrenceAt } from './syntax.ts'
 
-/** The open documents, and what is known of their projects. Each is analysed when it is first asked for after a change. */
+/** The open documents and the analyses of their projects. After a change, a project is analysed on first use. */
 export class Workspace {
   readonly #documents: TextDocuments<TextDocument>
   readonly #current = new Map<string, Promise<Analysis>>()
@@ -30,7 +30,7 @@ export class Workspace {
     for (const unit of this.#last.keys()) if (!units.has(unit)) this.#last.delete(unit)
   }
 
-  /** Nothing for a document that does not parse. */
+  /** Returns `undefined` for a document that does not parse. */
   async parsed(uri: string): Promise<{ analysis: Analysis; source: SourceTree } | undefined> {
     if (!isFile(uri)) return undefined
     const file = fileURLToPath(uri)
@@ -45,7 +45,7 @@ export class Workspace {
     return found && occurrence && { ...found, ...occurrence }
   }
 
-  /** By URI, for each file of the projects that have an open document. */
+  /** Returns the diagnostics, by URI, for each file of the projects that have an open document. */
   async diagnostics(): Promise<Map<string, Diagnostic[]>> {
     const all = new Map<string, Diagnostic[]>()
     for (const unit of this.#units()) {
@@ -67,7 +67,7 @@ export class Workspace {
     return all
   }
 
-  /** As the editor spells it, if it has the file open: editors escape different characters. */
+  /** Prefers the editor's spelling of an open file's URI, because editors escape different characters. */
   uriOf(file: string): string {
     return this.#open().find(one => fileURLToPath(one.uri) === file)?.uri ?? pathToFileURL(file).href
   }

@@ -6,7 +6,7 @@ import { closure, loadPortable, loadSpecs, machinesOf, packageRoot, type Source,
 
 /** The specs of an earlier release. A trace can only be replayed by the text that recorded it, so that text is shipped. */
 interface Release {
-  /** Of each machine, by its name. */
+  /** The hash of each machine, by its name. */
   readonly hashes: Readonly<Record<string, string>>
   readonly sources: readonly Source[]
 }
@@ -14,7 +14,7 @@ interface Release {
 const archive = () => path.join(packageRoot(), 'spec', 'earlier')
 const ending = '.json.gz'
 
-/** The specs of the latest release whose machines had these texts, with the models of this stack. */
+/** Loads the latest release whose machines have these hashes. Only the modules that the stack needs are parsed. */
 export async function earlierRelease(
   stack: string,
   machines: readonly { readonly name: string; readonly hash: string }[],
@@ -38,7 +38,7 @@ export async function earlierSpecs(...asked: Parameters<typeof earlierRelease>):
   return (await earlierRelease(...asked))?.program
 }
 
-/** Keeps the specs of a folder, by default the shipped ones, as those of a release. */
+/** Archives the specs of a folder, by default the shipped ones, as a release of this name. */
 export async function keepSpecs(name: string, folder?: string): Promise<string> {
   const { program, sources } = await loadPortable(folder)
   if (!program) throw new Error('the specs have errors: run muster check for details')

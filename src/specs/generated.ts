@@ -1,8 +1,8 @@
-// Apart from `load.ts`, so that a daemon does not load the language's front end.
+// This is separate from `load.ts`, so that a daemon does not load the language's front end.
 
 import type { AnyMachine } from '../core/machine.ts'
 
-/** Those of the machines of these names that gen/ has, by name. */
+/** Loads the named machines from gen/. Those that it lacks are omitted. */
 export async function generatedMachines(names: readonly string[]): Promise<Map<string, AnyMachine>> {
   try {
     const { machines } = (await import('../../gen/index.ts')) as {

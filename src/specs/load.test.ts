@@ -10,7 +10,7 @@ const whole = await loadSpecs()
 if (!whole.program) throw new Error('the specs have errors')
 const models = modelsOf(whole.program)
 const machines = machinesOf(whole.program)
-/** One of each file. */
+/** One model of each file. */
 const some = [...new Map([...models.values()].map(model => [model.module, model.name])).values()]
 
 describe('the specs of a few models', () => {
@@ -31,7 +31,7 @@ describe('the specs of a few models', () => {
     expect(sources.map(one => one.file)).toEqual([`${examplesFolder}/paxos.mu`, 'spec/examples/two-phase.mu'])
     expect(models.has('Paxos')).toBe(false)
   })
-  test('of several files, once each', async () => {
+  test('are loaded once each for models of several files', async () => {
     const { program, sources } = await loadModels(['TwoPhase3', 'Majority3', 'Weighted'])
     expect(new Set(sources.map(one => one.file)).size).toBe(sources.length)
     expect(program && [...modelsOf(program).keys()]).toEqual(
@@ -39,15 +39,15 @@ describe('the specs of a few models', () => {
     )
   })
   test.each([[['Nowhere']], [['TwoPhase3', 'Nowhere']], [['(x+x+)+y']], [[]]])(
-    'are all of them for %j',
+    'fall back to all specs for %j',
     async names => {
       expect((await loadModels(names)).sources).toHaveLength(whole.sources.length)
     },
   )
 })
 
-describe('what a spec parses to', () => {
-  test.runIf(thorough)('may be kept as JSON: it checks to the same', () => {
+describe('a syntax tree', () => {
+  test.runIf(thorough)('checks to the same program after a round trip through JSON', () => {
     const kept = checkParsed(
       whole.sources.map(source => {
         const { tree, diagnostics } = parse(source.text, source.file)
@@ -62,11 +62,11 @@ describe('what a spec parses to', () => {
   })
 })
 
-describe('a model that is not there', () => {
-  test('is answered with the one that is nearly so called', () => {
+describe('an unknown model', () => {
+  test('is answered with a similar name', () => {
     expect(noModel('TwoFase3', models)).toBe('there is no model TwoFase3; did you mean TwoPhase3?')
   })
-  test('is answered with all, in lines of a terminal', () => {
+  test('is answered with all models, wrapped for a terminal', () => {
     const text = noModel('Nowhere', models)
     for (const name of models.keys()) expect(text).toMatch(new RegExp(`\\b${name}\\b`))
     expect(Math.max(...text.split('\n').map(line => line.length))).toBeLessThanOrEqual(104)

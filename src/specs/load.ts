@@ -1,3 +1,6 @@
+// Reads, parses and checks specs, and links their machines to generated or interpreted reducers. `project` locates the specs,
+// `stacks` assembles the daemons' stacks, `externs` implements extern functions, and `earlier` loads the specs of past releases.
+
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
@@ -20,7 +23,7 @@ export { packageRoot, projectRoot, shippedFolder, specFolder } from './project.t
 /** Published algorithms, below the package's root. They are no part of the library. */
 export const examplesFolder = 'conformance/examples/algorithms'
 
-/** `module` is the path below the spec folder without `.mu`, `file` as diagnostics and sites name it. */
+/** `module` is the path below the spec folder without `.mu`; `file` is the name that diagnostics and sites use. */
 export type Source = SpecFile
 
 export interface Specs {
@@ -30,7 +33,7 @@ export interface Specs {
   readonly sources: readonly Source[]
 }
 
-/** What diagnostics call a folder: `spec` for the project's and the shipped one, else its path from the working directory. */
+/** A folder's name in diagnostics: `spec` for the project's and the shipped one, else its path from the working directory. */
 function labelOf(folder: string): string {
   const place = path.resolve(folder)
   if (place === shippedFolder() || (path.basename(place) === 'spec' && place === specFolder())) return 'spec'
@@ -51,7 +54,7 @@ export function readSources(folder: string, label = labelOf(folder), prefix = ''
 
 const sourcesRead = new Map<string, Source>()
 
-/** The same object as the last time while its text is the same: what it was parsed to is known by it. */
+/** Returns the same object while the text is unchanged, because parse results are cached by its identity. */
 function sourceOf(place: string, module: string, file: string): Source {
   const id = `${place}\n${file}`
   const [text, before] = [readFileSync(place, 'utf8'), sourcesRead.get(id)]
@@ -66,12 +69,12 @@ export async function loadSpecs(folder = specFolder(), more: readonly Source[] =
   return loaded(withLibrary([...readSources(folder), ...more], folder))
 }
 
-/** The same for generated code, which names its sources `spec/…` so that it does not depend on where it was generated. */
+/** Loads specs for code generation. Their files are named `spec/…`, so that the output does not depend on the folder. */
 export async function loadPortable(folder = specFolder()): Promise<Specs> {
   return loaded(withLibrary(readSources(folder, 'spec'), folder))
 }
 
-/** The same of what some modules use alone, themselves given. */
+/** Loads only the given modules and those that they use. */
 export async function loadUsed(folder: string, ...from: readonly Source[]): Promise<Specs> {
   return used(folder, readSources(folder), from)
 }
@@ -79,12 +82,12 @@ export async function loadUsed(folder: string, ...from: readonly Source[]): Prom
 async function used(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
   const specs = await loaded(withLibrary(closure(all, roots), folder))
   const leavesModels = all.some(one => !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text))
-  // "Happens in no model" can only be said of the folder's files by who has seen all its models.
+  // The warning "happens in no model" is valid for the folder's files only if all its models were loaded.
   const doubtful = ({ code, file }: Diagnostic) => code === 'MU085' && all.some(one => one.file === file)
   return leavesModels ? { ...specs, diagnostics: specs.diagnostics.filter(one => !doubtful(one)) } : specs
 }
 
-/** Files that are named, wherever they lie, with what they use of the project that the first lies in. */
+/** Loads files from any folder, with the modules that they use from the project of the first. */
 export async function loadFiles(files: readonly Source[], folder?: string): Promise<Specs> {
   const home = folder ?? specFolder(path.dirname(files[0]?.file ?? '.'))
   const known = readSources(home)
@@ -93,9 +96,9 @@ export async function loadFiles(files: readonly Source[], folder?: string): Prom
 }
 
 /**
- * The modules that declare these models, with what they use: a fraction of all, and small models are to answer at once. All of them
- * when there is no such model, so that it can be said which there are. A shipped model is found inside a project too.
- * The examples come last, so that they hide nobody's model and are read only when one may be meant.
+ * Loads only the modules that declare these models and those that they use, so that small models start quickly. If a model is
+ * unknown, it loads all modules, so that the caller can list the models. A shipped model is found inside a project too.
+ * The examples are searched last, so that they hide no other model and are read only when needed.
  */
 export async function loadModels(names: readonly string[], folder?: string): Promise<Specs> {
   const among = (home: string, sources: readonly Source[]): Promise<Specs> | undefined => {
@@ -129,16 +132,16 @@ export function withLibrary(sources: readonly Source[], folder: string): readonl
   return closure([...library, ...sources], sources)
 }
 
-/** Just these sources, checked. */
+/** Parses and checks exactly these sources. */
 export async function loaded(sources: readonly Source[]): Promise<Specs> {
   return { ...(await checked(sources)), sources }
 }
 
-/** Sets of files that were asked for last, the latest first. All shipped specs take a second, and many models have a few of their own. */
+/** A cache of checked sets of files, the most recent first. Checking all shipped specs takes a second. */
 const lastChecked: { readonly sources: readonly Source[]; readonly made: Promise<Checked>; saved: number }[] = []
 const mostChecked = 3
 
-/** Whoever asks for the same files again, gets the same program. */
+/** Returns the cached program if the same files were checked recently. */
 function checked(sources: readonly Source[]): Promise<Checked> {
   const at = lastChecked.findIndex(
     one => one.sources.length === sources.length && sources.every((source, i) => source === one.sources[i]),
@@ -221,13 +224,13 @@ export function modelsOf(program: TProgram): Map<string, TModel> {
 }
 
 /**
- * The reducers of a program: the generated one where gen/ was made from this very text (the hashes agree), else the
- * interpreter's. Both do the same; the generated one is faster and is what a live node runs.
+ * Links the reducers of a program: the generated one if gen/ was made from the same text (the hashes agree), else the
+ * interpreted one. They behave alike; the generated one is faster, and live nodes run it.
  */
 export async function linkMachines(program: TProgram): Promise<(name: string) => AnyMachine> {
   const known = machinesOf(program)
   const generated = await generatedMachines([...known.keys()])
-  // Traces of live nodes call them again when they are replayed.
+  // Replaying the trace of a live node calls these extern functions.
   provideServices()
   const linked = new Map<string, AnyMachine>()
   return name => {

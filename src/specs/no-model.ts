@@ -3,7 +3,7 @@ import type { TModel } from '../lang/typed.ts'
 
 const width = 100
 
-/** For whoever names a model that is not there: the one that is nearly so called, or all, a paragraph for each file. */
+/** The message for an unknown model. It suggests a similar name, or else lists all models by module. */
 export function noModel(name: string, models: ReadonlyMap<string, TModel>): string {
   const like = nearest(name, models.keys())
   if (like !== undefined) return `there is no model ${name}; did you mean ${like}?`

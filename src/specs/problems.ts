@@ -3,7 +3,7 @@ import { print } from './print.ts'
 
 export { print } from './print.ts'
 
-/** Errors and warnings of specs, on stderr. The shipped specs' warnings are left out: they are for those who work on them. */
+/** Prints errors and warnings on stderr. Warnings about the shipped specs are omitted, since they concern only their authors. */
 export function printProblems(specs: Pick<Specs, 'diagnostics' | 'sources'>): void {
   if (specs.diagnostics.length === 0) return
   const shipped = new Set(readSources(shippedFolder()).map(one => one.text))

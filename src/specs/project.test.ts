@@ -48,7 +48,7 @@ describe('a project', () => {
     expect(program && [...modelsOf(program).keys()].sort()).toEqual(['RingRules', 'Three', 'Two'])
   })
 
-  test('is told in its own file of two machines with one name', async () => {
+  test('gets the error for a duplicate machine name in its own file', async () => {
     const { diagnostics } = await specsOf({
       'spec/a.mu': 'use muster/totem/sync: Sync',
       'spec/b.mu': 'machine Sync {}',

@@ -2,25 +2,25 @@ import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** Where package.json lies: this file runs from src/specs and from dist/src/specs. */
+/** The folder of package.json. This file runs from src/specs and from dist/src/specs. */
 export function packageRoot(): string {
   const here = path.dirname(fileURLToPath(import.meta.url))
   const up = path.resolve(here, '..', '..')
   return path.basename(up) === 'dist' ? path.dirname(up) : up
 }
 
-/** Muster's own specs. Whatever concerns corosync, Pacemaker or booth is judged by these, inside a project too. */
+/** Muster's own specs. Checks of corosync, Pacemaker and booth always use these, even inside a project. */
 export function shippedFolder(): string {
   return path.join(packageRoot(), 'spec')
 }
 
-/** The specs that a command means when it is not told: the project's, and outside a project the shipped ones. */
+/** The default spec folder of a command: the project's, or outside a project the shipped one. */
 export function specFolder(from?: string): string {
   const root = projectRoot(from)
   return root === undefined ? shippedFolder() : path.join(root, 'spec')
 }
 
-/** The nearest folder, from this one upwards, that has a `.mu` file below `spec/`. A copy of Muster is no project. */
+/** The nearest folder, from this one upwards, that has a `.mu` file below `spec/`. A copy of Muster does not count. */
 export function projectRoot(from = process.cwd()): string | undefined {
   for (let folder = path.resolve(from); ; folder = path.dirname(folder)) {
     if (hasSpecs(folder)) return isMuster(folder) ? undefined : folder
@@ -42,7 +42,7 @@ export function commandName(from = process.cwd(), root = packageRoot()): 'muster
   return 'muster'
 }
 
-/** Not the lock files and backups of editors, such as `.#lock.mu`. */
+/** Excludes the lock files and backups of editors, such as `.#lock.mu`. */
 export function isSpecFile(file: string): boolean {
   return file.endsWith('.mu') && !path.basename(file).startsWith('.')
 }

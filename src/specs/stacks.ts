@@ -3,7 +3,7 @@ import type { Stack } from '../core/stack.ts'
 import { provideWords } from './externs/words.ts'
 import { generatedMachines } from './generated.ts'
 
-/** The stack of `spec/corosync/stacks.mu`, lowest first; a test holds the two together. */
+/** The stack of `spec/corosync/stacks.mu`, lowest first. A test checks that the two agree. */
 export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 'Views', 'ViewFilter', 'Cfg']
 
 /** The stacks of `spec/satellite/stacks.mu`: a node of the ring that has satellites, and a satellite. */
@@ -33,19 +33,19 @@ export const wholeMachines = [...parentMachines, ...resourceMachines]
 export const remoteMachines = [...satelliteMachines, 'RemoteExecutor', 'Executor']
 
 /**
- * What a node of a corosync.conf runs: the generated machines. Reading the specs takes longer than starting a node, so
- * that is only done where gen/ is empty.
+ * The stack of a node of a corosync.conf. It uses the generated machines: loading the specs takes longer than starting a node,
+ * so they are interpreted only if gen/ lacks a machine.
  */
 export async function corosyncStack(): Promise<Stack> {
   return stackOf('Corosync', corosyncMachines)
 }
 
-/** What a node runs that has satellites. */
+/** The stack of a node that has satellites. */
 export async function parentStack(): Promise<Stack> {
   return stackOf('CorosyncParent', parentMachines)
 }
 
-/** What a node runs that has resources, and perhaps satellites. */
+/** The stack of a node that runs resources, with or without satellites. */
 export async function controllerStack(satellites: boolean, watchdog = false): Promise<Stack> {
   const names = satellites ? wholeMachines : controllerMachines
   return stackOf(satellites ? 'CorosyncWhole' : 'CorosyncController', watchdog ? withWatchdog(names) : names)
@@ -56,12 +56,12 @@ export function withWatchdog(names: readonly string[]): string[] {
   return names.toSpliced(names.indexOf('WatchdogWitness'), 0, 'Watchdog')
 }
 
-/** What a satellite runs. */
+/** The stack of a satellite. */
 export async function satelliteStack(): Promise<Stack> {
   return stackOf('CorosyncSatellite', satelliteMachines)
 }
 
-/** What a satellite runs that has resources. */
+/** The stack of a satellite that runs resources. */
 export async function remoteStack(): Promise<Stack> {
   return stackOf('CorosyncRemote', remoteMachines)
 }
@@ -78,7 +78,7 @@ export type Receiver = Pick<AnyMachine, 'name' | 'receives'>
 export const satelliteEnd: readonly string[] = ['Satellite', 'RemoteExecutor']
 export const parentEnd: readonly string[] = ['Parent', 'RemoteNodes']
 
-/** The messages that those of these machines take which the stack has. */
+/** Combines the messages that the named machines of a stack receive. */
 export function receiverIn({ machines }: Stack, names: readonly string[]): Receiver {
   return { name: names[0] ?? '', receives: machines.flatMap(one => (names.includes(one.name) ? one.receives : [])) }
 }

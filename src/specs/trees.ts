@@ -6,14 +6,14 @@ import type { SpecFile } from '../lang/check-parsed.ts'
 import { isLibrary, libraryFiles, libraryModules } from '../lang/library.ts'
 import type { Parsed } from '../lang/parse.ts'
 
-// To parse a spec takes longer than to explore a small model. What the shipped ones parse to is therefore kept beside the
-// built program, which is made anew with it; a text that is another one is parsed.
+// Parsing a spec takes longer than exploring a small model, so each build caches the syntax trees of the shipped specs in
+// dist/trees. A file whose text has changed since is parsed again.
 
 const here = path.dirname(fileURLToPath(import.meta.url))
 const built = path.basename(path.resolve(here, '..', '..')) === 'dist'
 export const folder = path.resolve(here, '..', '..', 'trees')
 
-/** What this very text was parsed to when the program was built; `undefined` when that is not known. */
+/** Returns the tree that the build cached for exactly this text, if there is one. */
 export function parsedBefore(source: SpecFile): Parsed | undefined {
   if (!built) return undefined
   const module = source.module.slice(isLibrary(source) ? libraryModules.length : 0)
@@ -30,7 +30,7 @@ export function parsedBefore(source: SpecFile): Parsed | undefined {
     : undefined
 }
 
-/** Where a module's tree is kept: its first line is `hashOf`. */
+/** The cache file of a module. Its first line is the result of `hashOf`, and the rest is JSON. */
 export function fileOf(module: string): string {
   return path.join(folder, `${module.replaceAll('/', '.')}.json`)
 }

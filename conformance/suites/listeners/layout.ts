@@ -1,6 +1,6 @@
 import path from 'node:path'
 
-// What the daemons and the clients agree on. All of it is on the loopback of the suite's own network namespace.
+// The addresses and files that daemons and clients share. All addresses are on the loopback of the suite's own network namespace.
 
 export const listeners = ['metrics', 'page', 'control', 'booth', 'tls', 'satellite', 'libqb'] as const
 export type Listener = (typeof listeners)[number]

@@ -16,9 +16,9 @@ const nodes = [1, 2, 3]
 const heapLimit = '--max-old-space-size=1024'
 const patienceMs = 90_000
 
-/** By daemon, at their peaks. */
+/** The peak usage of each daemon. */
 interface Usage {
-  /** Of resident memory, in MB. It leaves out libqb's shared memory, which is 3 MiB for each connection, as with corosync. */
+  /** The growth of resident memory, in MB. It omits libqb's shared memory, which is 3 MiB for each connection, as with corosync. */
   readonly growth: ReadonlyMap<string, number>
   readonly descriptors: ReadonlyMap<string, number>
   readonly stop: () => void
@@ -67,7 +67,7 @@ export class Stage {
     })
   }
 
-  /** What no client may change. */
+  /** The state that no client's load may change. */
   async situation(): Promise<Readonly<Record<'rings' | 'ticket' | 'parents', string>>> {
     type Status = { ring: string; tickets: { granted: boolean }[]; counters: Record<string, number> }
     const status = (name: string) => this.#ask<Status>(name, { do: 'status' })

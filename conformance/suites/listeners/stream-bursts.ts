@@ -5,7 +5,7 @@ import type { Random } from '../../../src/core/random.ts'
 import { type Burst, members } from './layout.ts'
 import type { Target } from './targets.ts'
 
-/** Clients at a time. Each connects again when its connection ends. The slow ones outnumber every limit on connections. */
+/** The number of concurrent clients. Each reconnects when its connection ends. The slow ones exceed every limit on connections. */
 const clients: Readonly<Record<Burst, number>> = { valid: 16, pipelined: 60, slow: 600, malformed: 32 }
 const pipeline = { requests: 2000, bytes: 2 ** 20 }
 const longestJunk = 8 * 2 ** 20

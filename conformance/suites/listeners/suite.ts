@@ -40,14 +40,14 @@ export async function listenersLive(): Promise<SuiteResult> {
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
   const chosen = listeners.filter(one => MUSTER_LISTENERS?.split(',').includes(one) ?? true)
   const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
-  // At night a burst outlasts the token timeout, the ticket's lease and the listeners' own timeouts.
+  // In nightly runs a burst outlasts the token timeout, the ticket's lease and the listeners' own timeouts.
   const run = {
     folder,
     namespace: namespaceName(),
     burstMs: Number(process.env.MUSTER_BURST ?? (MUSTER_NIGHTLY ? 12_000 : 700)),
     seed: Number(MUSTER_SEED),
   }
-  // Memory that one listener has left free would hide the growth of the next, so at night each gets new daemons.
+  // Memory freed after one listener's load would hide the growth under the next, so nightly runs start new daemons for each.
   const groups = MUSTER_NIGHTLY ? chosen.map(one => [one]) : [chosen]
   const outcomes: Outcome[] = []
   for (const group of groups)
@@ -102,7 +102,7 @@ async function load(stage: Stage, listener: Listener, { folder, namespace, burst
     ]
     const options = { timeout: burstMs + 60_000, killSignal: 'SIGKILL' } as const
     const { stdout } = await promisify(execFile)('ip', ['netns', 'exec', namespace, ...program.map(String)], options)
-    // The listener notices that its clients are gone.
+    // Gives the listener time to notice that its clients are gone.
     await sleep(200)
     const after = await stage.situation()
     if (Number(stdout) === 0) lines.push(`${burst}: no request arrived`)

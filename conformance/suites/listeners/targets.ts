@@ -17,7 +17,7 @@ export interface Target {
   readonly requests: readonly (() => Buffer)[]
   /** Further ways to connect, for slow and malformed clients. */
   readonly others?: readonly (() => Socket)[]
-  /** It also takes its requests as datagrams, at this port of the first member. */
+  /** If set, the listener also takes requests as datagrams, at this port of the first member. */
   readonly udp?: number
 }
 

@@ -1,4 +1,4 @@
-/** For each mutant a seed that has found it. It is tried first, which saves thousands of runs. */
+/** For each mutant, a seed that has caught it. It is tried first, which saves thousands of runs. */
 export const knownSeeds: Readonly<Record<string, number>> = {
   AcknowledgesAlone: 4127,
   BelievesEveryDevice: 2501,

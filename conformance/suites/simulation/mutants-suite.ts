@@ -12,12 +12,12 @@ const files = [
   'spec/ticket/mutants/ticket.mu',
   'spec/ticket/mutants/sites.mu',
 ]
-/** So many are found at least. */
+/** The minimum number of mutants that must be caught. */
 const pinned = Object.keys(knownSeeds).length
 
 /**
- * Puts the faults of the controller and of tickets back, one by one, and runs the usual seeds until one finds it. MUSTER_MUTANTS names
- * some of them; MUSTER_RUNS limits the runs for each.
+ * Applies each mutant of the controller and of tickets in turn, and simulates seeds until one catches it. MUSTER_MUTANTS selects
+ * mutants by name; MUSTER_RUNS limits the runs for each.
  */
 export async function simulationMutants(): Promise<SuiteResult> {
   const names = process.env.MUSTER_MUTANTS?.split(',')

@@ -21,7 +21,7 @@ export function cloneTroubles(view: View): readonly Trouble[] {
   })
 }
 
-/** A status by node shows no clones, but the role of an instance tells that it can be promoted. */
+/** A status by node shows no clones, but the role of an instance shows that it is promotable. */
 function ofUnlisted(instances: readonly Instance[], view: View): readonly Trouble[] {
   return [...edgesOf(instances.map(one => [one.resource, one] as const))].flatMap(([name, all]) => {
     const waiting = all.find(({ words }) => /\b(?:Slave|Unpromoted)\b/.test(words))
@@ -29,7 +29,7 @@ function ofUnlisted(instances: readonly Instance[], view: View): readonly Troubl
   })
 }
 
-/** What holds up a promotion whatever the scores are. */
+/** Finds a cause that blocks promotion regardless of the scores. */
 function obstacle(all: readonly Instance[], { nodes, coordinator }: View): string | undefined {
   const unclean = [...nodes].flatMap(([name, { state }]) => (state.includes('unclean') ? name : []))
   if (unclean.length > 0) return `a promotion waits for the fencing of ${some(unclean)}`

@@ -1,7 +1,7 @@
 import { some } from '../cib/finding.ts'
 import { type Line, type Trouble, trouble } from './trouble.ts'
 
-/** Of the outputs of corosync-quorumtool, `pvecm status` and corosync-cfgtool, however many follow each other. */
+/** Diagnoses any sequence of outputs of corosync-quorumtool, `pvecm status` and corosync-cfgtool. */
 export function corosyncTroubles(lines: readonly Line[]): readonly Trouble[] {
   return [
     ...outputs(lines, lines.some(one => one.text.startsWith('Quorate: ')) ? /^Quorate: / : /^Expected votes: /).flatMap(

@@ -11,7 +11,7 @@ export interface FailedAction {
   readonly node: string
   readonly outcome: string
   readonly reason: string | undefined
-  /** What the result says of the cause. */
+  /** The cause, as the result states it. */
   readonly meaning: string
   readonly time: string | undefined
 }
@@ -53,7 +53,7 @@ export function bars({ task, outcome }: FailedAction): boolean {
   return task === 'start' || /not installed|invalid param|insufficient priv/i.test(outcome)
 }
 
-/** `healthyOn`: where the status shows the resource to run. `ailing`: it shows it as failed or blocked. */
+/** `healthyOn` lists the nodes where the resource runs. `ailing` is set if the status shows it as failed or blocked. */
 export function failureTrouble(failure: FailedAction, healthyOn: readonly string[], ailing: boolean): Trouble {
   const { at, resource, task, node, outcome, reason, meaning, time } = failure
   const what = `The ${task} of ${resource} on ${node} ${outcome}${time ? ` at ${time}` : ''}${reason ? `: "${reason}"` : ''}.${reason ? '' : meaning}`

@@ -7,7 +7,7 @@ import { bars, failureTrouble, fencingTrouble } from './failures.ts'
 import { type Trouble, trouble } from './trouble.ts'
 import { isAiling, isIntended, isStopped, type View } from './view.ts'
 
-/** Of the last view of each file that is more than a heading, and of what the views of several nodes tell together. */
+/** Diagnoses the last view of each file that has more than a heading, and compares the views of several nodes. */
 export function pacemakerTroubles(views: readonly View[]): readonly Trouble[] {
   const shown = views.filter(one => one.nodes.size + one.instances.length + one.failures.length > 0)
   const last = [...new Map([...views, ...shown].map(one => [one.lines[0]?.file, one])).values()]
@@ -225,7 +225,7 @@ function ofResources(view: View): readonly Trouble[] {
   return found
 }
 
-/** Without `--inactive` crm_mon leaves out what does not run. Where a line stands for several resources, they cannot be counted. */
+/** Without `--inactive`, crm_mon omits stopped resources. If a line stands for several resources, they cannot be counted. */
 function ofHidden({ lines, instances }: View): readonly Trouble[] {
   const at = lines.find(one => /^\d+ resources? (?:instances? )?configured/i.test(one.text))
   if (!at || !lines.some(one => /^(?:Active resources:|No active resources)/i.test(one.text))) return []

@@ -14,7 +14,7 @@ import { viewsOf } from './view.ts'
 const most = { ofLine: 2_000, printed: 30 }
 const order: readonly Trouble['severity'][] = ['error', 'open', 'note']
 
-/** What the status outputs of one cluster show to be wrong, the gravest first. Never throws. */
+/** Diagnoses the status outputs of one cluster, and returns the problems, the most severe first. Never throws. */
 export function troublesIn(texts: readonly StatusText[]): readonly Trouble[] {
   const uncoloured = texts.map(({ file, text }) => ({ file, text: withoutEscapes(text) }))
   const lines = uncoloured.flatMap(({ file, text }) =>
@@ -43,7 +43,7 @@ export function verdictOf(troubles: readonly Trouble[]): Verdict {
   return troubles.some(one => one.severity === 'open') ? 'incomplete' : 'holds'
 }
 
-/** For a person, within 100 columns; nothing where there is nothing to tell. */
+/** Renders the problems within 100 columns. The text is empty if there are none. */
 export function statusText(troubles: readonly Trouble[]): string {
   if (troubles.length === 0) return ''
   const several = new Set(troubles.map(one => one.file)).size > 1

@@ -1,11 +1,11 @@
-/** Something that a status shows to be wrong, or that its reader might take for wrong. */
+/** A problem that a status shows, or a condition that its reader might mistake for one. */
 export interface Trouble {
-  /** `error`: wrong now. `open`: the status cannot tell whether it is. `note`: past, or by intention. */
+  /** An `error` is a present fault, `open` cannot be decided from the status, and a `note` is past or intended. */
   readonly severity: 'error' | 'open' | 'note'
   readonly file: string
   readonly line: number
   readonly meaning: string
-  /** What to run or look at next. */
+  /** The next command to run, or the next thing to inspect. */
   readonly next?: string
 }
 

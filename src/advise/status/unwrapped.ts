@@ -1,13 +1,13 @@
 const mostPieces = 8
 
-/** How the long lines of a status begin, and what only a whole one has. */
+/** Patterns for the start of each kind of long status line, and for a part that only a complete line has. */
 const long: readonly (readonly [begins: RegExp, whole: RegExp])[] = [
   [/^[>\s*]*\S+_\d+ on(?: |$)/, /exec=\d+ms/],
   [/^[>\s*]*\S+ (?:\S+-interval )?\w+ on \S+ (?:returned|could not be)/, / at \w{3} \w{3} +\d+ [\d:]+ \d{4}/],
   [/^[>\s*]*Current DC: /, /quorum|NONE/],
 ]
 
-/** A status with the long lines whole that a mail program or a terminal has broken. The lines keep their numbers. */
+/** Rejoins the long lines that a mail program or a terminal has wrapped. The lines keep their numbers. */
 export function unwrapped(text: string): string {
   const lines = text.split(/\r\n?|\n/)
   for (const [i, line] of lines.entries()) {

@@ -22,12 +22,12 @@ afterEach(() => {
 })
 
 describe('muster gen', () => {
-  test('gen/ is in step with spec/, and each file says where it is from', () => {
+  test('gen/ is in step with spec/, and each file names its source', () => {
     expect(driftOf(path.join(packageRoot(), 'gen'), files)).toEqual([])
     expect([...files.values()].every(isGenerated)).toBe(true)
   })
 
-  test('writes everything once, finds what was edited, missing or left over, and leaves alone what is not ours', () => {
+  test('writes everything once, finds what was edited, missing or left over, and keeps handwritten files', () => {
     expect(brought(folder, files, false)).toBe(0)
     const text = readFileSync(path.join(folder, 'types.ts'), 'utf8')
     expect(readFileSync(path.join(folder, 'examples/raft.ts'), 'utf8')).toContain('export const Raft')
@@ -50,7 +50,7 @@ describe('muster gen', () => {
     expect(process.stdout.write).not.toHaveBeenCalled()
   })
 
-  test('--tla writes a model for TLC, and says which model there is not', async () => {
+  test('--tla writes a model for TLC, and reports an unknown model', async () => {
     expect(await runTla('PairSplit', folder)).toBe(0)
     expect(readFileSync(path.join(folder, 'PairSplit.tla'), 'utf8')).toContain('MODULE PairSplit')
     expect(readFileSync(path.join(folder, 'PairSplit.cfg'), 'utf8')).toContain('INVARIANT oneQuorate')

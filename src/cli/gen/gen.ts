@@ -13,15 +13,15 @@ interface GenOptions {
   readonly spec?: string
 }
 
-/** One way in which a folder differs from what the specs come to. */
+/** A difference between a folder and the files that the specs generate. */
 interface Drift {
   readonly file: string
   readonly how: 'missing' | 'changed' | 'stale'
 }
 
 /**
- * Writes gen/ from spec/: only the files that change, and removes those whose spec is gone. With `check` it says what
- * differs and writes nothing. Exit codes: 0, 1 for a difference under `check`, 4 when the specs have errors.
+ * Generates gen/ from spec/. It writes only changed files, and removes those whose spec is gone. With `check` it reports the
+ * differences and writes nothing. Exit codes: 0, 1 for a difference under `check`, 4 when the specs have errors.
  */
 export async function run(options: GenOptions): Promise<number> {
   const folder = path.resolve(options.spec ?? specFolder())
@@ -47,7 +47,7 @@ function isHandwritten(file: string): boolean {
   return existsSync(file) && !isGenerated(readFileSync(file, 'utf8'))
 }
 
-/** The same, where it is known what belongs there. */
+/** Makes a folder match the given files, or with `check` only reports the differences. Returns the exit code. */
 export function brought(folder: string, files: ReadonlyMap<string, string>, check: boolean): number {
   const drift = driftOf(folder, files)
   if (!check) for (const one of drift) write(folder, one, files.get(one.file))
@@ -59,7 +59,7 @@ export function brought(folder: string, files: ReadonlyMap<string, string>, chec
 
 const done = { missing: 'written', changed: 'written', stale: 'removed' } as const
 
-/** What a folder lacks, has otherwise, or has left over, by path. Files that were not generated are left alone. */
+/** Lists the missing, changed and stale files, by path. A file that was not generated is never stale. */
 export function driftOf(folder: string, files: ReadonlyMap<string, string>): Drift[] {
   const drift: Drift[] = []
   for (const [file, text] of files) {
@@ -81,7 +81,7 @@ function present(folder: string): string[] {
     .filter(file => file.endsWith('.ts') || file.endsWith('.md'))
 }
 
-/** A file is replaced whole: whoever reads it meanwhile sees the old or the new text. */
+/** Replaces a file atomically, so that a concurrent reader sees either the old or the new text. */
 function write(folder: string, drift: Drift, text: string | undefined): void {
   const at = path.join(folder, drift.file)
   if (text === undefined) {

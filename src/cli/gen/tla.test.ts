@@ -15,7 +15,7 @@ const machineOf = await linkMachines(program)
 function undefinedNames(text: string): string[] {
   const bare = text.replace(/\\\*.*$/gm, '').replace(/"(?:\\.|[^"\\])*"/g, '""')
   const defined = new Set([...bare.matchAll(/^\s*(?:LET |IN )?([A-Za-z_]\w*)(?:\([^)]*\))? ==/gm)].map(one => one[1]))
-  // Fields of records may be called so, too.
+  // Record fields may have such names too.
   const called = [...bare.matchAll(/(?<![.\w])([A-Z][A-Za-z]*_[A-Za-z]\w*)\b(?!\s*\|->)/g)].map(one => one[1] as string)
   return [...new Set(called)].filter(
     name => !defined.has(name) && !new RegExp(`${name}\\([^)]*\\)\\s*==|${name}\\s*==`).test(bare),
@@ -29,7 +29,7 @@ describe('a model in TLA+', () => {
       unsupportedFeatures(model).length === 0 &&
       !('refused' in tlaOf(model, program, machineOf)),
   )
-  /** One of each file; `.ci/run` tries all files. */
+  /** One model of each file. `.ci/run` tries all files. */
   const sayable = [...new Map(all.map(model => [model.module, model])).values()]
   test.each(sayable.map(model => [model.name, model] as const))('%s is a whole module', (name, model) => {
     const made = tlaOf(model, program, machineOf)
@@ -41,7 +41,7 @@ describe('a model in TLA+', () => {
       expect(made.always.has(one.name)).toBe(true)
   })
 
-  test('that has what the translation does not know is refused by name', () => {
+  test('with an unsupported feature is refused by name', () => {
     const file = {
       module: 'test',
       file: 'test.mu',

@@ -7,8 +7,8 @@ import { noModel } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'
 
 /**
- * Writes MODEL.tla and MODEL.cfg, for TLC. Exit codes: 0, 4 when there is no such model, the specs have errors, or the
- * model has something that the translation does not.
+ * Writes MODEL.tla and MODEL.cfg, for TLC. Exit codes: 0, or 4 if the model is unknown, the specs have errors, or the
+ * model uses a feature that the translation lacks.
  */
 export async function run(name: string, folder: string, spec?: string): Promise<number> {
   const specs = await loadModels([name], spec)

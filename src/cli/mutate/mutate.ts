@@ -31,7 +31,7 @@ interface MutateOptions {
 /** Models larger than this are not run for every mutant. */
 const usualStates = 50_000
 
-/** The models that mutants of one machine are tried on, and how many states of each. */
+/** The models that check the mutants of one machine, and the limit on states for each. */
 interface Trial {
   readonly sources: readonly Source[]
   readonly models: readonly string[]
@@ -54,7 +54,7 @@ const mutantsTask = {
   },
 } satisfies Task<Trial, Mutant, Outcome>
 
-/** Named mutants, by their places in the program. */
+/** Checks named mutants, each given by its index in the program. */
 const namedTask: Task<readonly Source[], number, NamedOutcome> = {
   name: 'named mutants',
   prepare: async sources => {
@@ -63,7 +63,7 @@ const namedTask: Task<readonly Source[], number, NamedOutcome> = {
   },
 }
 
-/** Puts small faults into machines and asks the models which of them they notice; exit 1 when one that is named is missed. */
+/** Mutates machines and reports which mutants the models catch. Exits with 1 if a named mutant is not caught. */
 export function run(names: readonly string[], options: MutateOptions): Promise<number> {
   return onRanks(
     async () => [mutantsTask, namedTask],
@@ -117,7 +117,7 @@ async function inTurn(machine: string, trial: Trial, mutants: readonly Mutant[])
   return outcomes
 }
 
-/** Those that run the machine and whose counts are pinned, the smallest first; without any, those of unknown size. */
+/** Selects the machine's models that have a pinned result, the smallest first. If there are none, it takes those of unknown size. */
 function modelsFor(program: TProgram, machine: string, wanted: readonly string[] | undefined, most: number): TModel[] {
   const all = [...modelsOf(program).values()].filter(model =>
     model.groups.some(group => group.stack.machines.some(one => one.name === machine)),
@@ -174,7 +174,7 @@ async function fateOf(
   return { fate: !decided ? 'undecided' : same ? 'looks equivalent' : 'survived' }
 }
 
-/** What a model notices: a property that did not fail before, one that no longer does, or that something was never seen. */
+/** Returns why a model kills a mutant: a new violation, an expected one that is gone, or a condition that is no longer reached. */
 function killedBy(was: Report, is: Report): string | undefined {
   const failed = new Set(was.findings.map(one => one.property))
   const fresh = is.findings.find(one => !failed.has(one.property))

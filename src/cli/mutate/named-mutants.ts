@@ -11,12 +11,12 @@ import { simulationRun } from '../../simulate/model/runs.ts'
 import { provideWords } from '../../specs/externs/words.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 
-/** Beyond these a search is given up and random walks go on, always the same; beyond those a mutant has got away. */
+/** After this many states the search gives way to seeded random walks. A mutant that they miss too has survived. */
 const mostStates = 2_500_000
 const walks = { seed: 1, runs: 20_000, depth: 500 }
 const maxRuns = 160
 
-/** By model, which properties a named mutant violates; empty lists, where the mutated text does not check. */
+/** Lists the properties that a named mutant violates in each of its models. The lists are empty if the mutated text has errors. */
 export function violatedBy(
   sources: readonly Source[],
   mutant: TMutant,

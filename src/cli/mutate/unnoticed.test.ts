@@ -10,7 +10,7 @@ import { simulationRuns } from '../../simulate/model/runs.ts'
 import { closure, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
 import { thorough } from '../../testing/random.ts'
 
-/** Each half of `RepeatedTokensCount`, which together are noticed by `Deaths`. */
+/** The two halves of `RepeatedTokensCount`. `Deaths` catches them only together. */
 const halves = `use totem/evs: Evs
   use totem/models/simulated-rules: Deaths
   mutant RepeatsOnly of Evs on Deaths {
@@ -42,7 +42,7 @@ const closedOf = (name: string, of: TProgram | undefined) => {
 describe('a token timeout that repeated tokens reset', () => {
   const { program: faulty } = mutated(sources, mutantOf('RepeatsOnly'))
 
-  test.each(thorough ? ['RepeatsOnly', 'UnansweredOnly'] : [])('is not noticed by itself: %s', name => {
+  test.each(thorough ? ['RepeatsOnly', 'UnansweredOnly'] : [])('is not caught by one half alone: %s', name => {
     let last: { runs: number; found?: object } | undefined
     const closed = closedOf('Deaths', mutated(sources, mutantOf(name)).program)
     for (const one of simulationRuns(closed, 1, 4, () => false)) last = one
@@ -50,7 +50,7 @@ describe('a token timeout that repeated tokens reset', () => {
     expect(last?.found).toBeUndefined()
   })
 
-  test.runIf(thorough)('is none where there is no time: the same states, although tokens come twice', () => {
+  test.runIf(thorough)('has no effect in an untimed model: the same states, although tokens come twice', () => {
     const distinct = (of: TProgram | undefined) =>
       explore(closedOf('Evs2Duplicating', of), noLimits, () => undefined, undefined, defaultSearchOptions).distinct
     expect(distinct(faulty)).toBe(distinct(program))

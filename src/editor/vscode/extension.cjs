@@ -22,7 +22,7 @@ exports.activate = async () => {
 
 exports.deactivate = () => (client?.isRunning() ? client.stop() : undefined)
 
-/** The project's own Muster, so that the editor and the command line agree. */
+/** Prefers the project's own Muster, so that the editor and the command line agree. */
 function server() {
   const command = workspace.getConfiguration('muster').get('path') || installed() || 'muster'
   return {
@@ -35,7 +35,7 @@ function server() {
 function installed() {
   const open = workspace.textDocuments.filter(one => one.languageId === 'muster').map(one => one.uri)
   const folders = (workspace.workspaceFolders ?? []).map(one => Uri.joinPath(one.uri, 'package.json'))
-  // Only the workspace is trusted to bring a program along.
+  // For safety, only packages that a file of the workspace resolves are run.
   for (const uri of [...open, ...folders].filter(one => workspace.getWorkspaceFolder(one))) {
     try {
       const manifest = createRequire(uri.fsPath).resolve('muster-ha/package.json')

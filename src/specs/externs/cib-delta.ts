@@ -6,7 +6,7 @@ import { List, type Rec, rec } from '../../core/value.ts'
 import { withoutKeys } from '../../trace/keys.ts'
 import { provideShipped } from './provide.ts'
 
-/** A `Cluster`, of whichever release of the spec. */
+/** A `Cluster` value of any release of the spec. */
 type Sourced = Rec & { readonly source: string }
 
 /** The fields of `Delta` in `spec/cluster/edits.mu`. */
@@ -36,7 +36,7 @@ export function clusterDelta(shape: Shape, before: Sourced, after: Sourced): Clu
   }
 }
 
-/** `undefined` if the delta is damaged, or of another CIB. */
+/** Applies a delta. Returns `undefined` if it is damaged or was made for another CIB. */
 export function patchedCluster(shape: Shape, before: Sourced, delta: ClusterDelta): Rec | undefined {
   const digest = digestOf(before.source)
   if (!delta.compiled.startsWith(digest)) return undefined
@@ -62,7 +62,7 @@ export function patchedSource(before: string, delta: string): string | undefined
   ) as string | undefined
 }
 
-/** Without the key, which a replay lacks. */
+/** Hashes a CIB without its keys, because a replay lacks them. */
 function digestOf(source: string): string {
   return createHash('sha256').update(withoutKeys(source)).digest('base64url').slice(0, 22)
 }

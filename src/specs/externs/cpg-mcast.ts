@@ -2,16 +2,16 @@ import { maker, type Rec } from '../../core/value.ts'
 import { viewPrefix } from './view-messages.ts'
 
 /**
- * A multicast of a process group, which comes by the thousand: written as text at once, and read from it. Byte for byte it is
- * what the tables of `corosync/service.ts` make of it, in the group "a" of totempg.
+ * The fast path for CPG multicasts, the most frequent message: it encodes and decodes them directly as strings.
+ * The bytes equal those of the general codec, `formats/totem/service.ts`, in the totempg group "a".
  */
 
-// Two bytes each: one group, its length. Then its name, and the message's id.
+// The totempg header has the number of groups and the name's length, two bytes each, then the name. The message id follows.
 const head = '\x01\0\x01\0a'
 const id = '\x03\0\x02\0'
 const structSize = 184
 const longestName = 128
-/** Up to the data. */
+/** The number of bytes before the body. */
 const size = head.length + structSize
 const at = {
   size: head.length + 8,
@@ -23,12 +23,12 @@ const at = {
 /** Fields of 32 bits are padded to 64. */
 const pad = '\0\0\0\0'
 const unnamed = '\0'.repeat(longestName)
-/** Nobody reads who sent it from here: the ring says it. */
+/** The source field is left zero, because receivers get the sender from the ring. */
 const source = '\0'.repeat(16)
 
 const groupMcast = maker<Rec & Readonly<Record<string, string | number>>>('kind', 'group', 'pid', 'body', 'size')
 
-/** All before the body, and what it says. A process mostly sends to one group, and messages of one length. */
+/** A cached header with its fields. A process mostly sends messages of one length to one group. */
 interface Head {
   readonly text: string
   readonly group: string
@@ -39,7 +39,7 @@ const none: Head = { text: '', group: '', pid: 0, length: Number.NaN }
 let written = none
 let read = none
 
-/** What carries a body to a group, as bytes; nothing when a name or a process does not fit, or is not of bytes. */
+/** Encodes a multicast. Returns `undefined` if the name or pid does not fit, or if a character is not a byte. */
 export function groupMcastText(group: string, pid: number, body: string): string | undefined {
   if (wide.test(body)) return undefined
   if (written.group !== group || written.pid !== pid || written.length !== body.length) {
@@ -56,7 +56,7 @@ function headText(group: string, pid: number, length: number): string {
   return `${head}${sizes}${name}${u32(length)}${pad}${u32(pid)}${pad}${source}`
 }
 
-/** The payload (`spec/totem/types.mu`) in a message of totempg's; nothing when it is anything but a good one of these. */
+/** Decodes a totempg message to a payload of `spec/totem/types.mu`. Returns `undefined` unless it is a valid CPG multicast. */
 export function readGroupMcast(message: string): Rec | undefined {
   const length = message.length - size
   if (length !== read.length || message.slice(0, size) !== read.text) {

@@ -44,7 +44,7 @@ const service = (message: Parameters<typeof encodeService>[0]) =>
   latin1(encodeGroupMessage({ groups: ['a'], body: encodeService(message) }, 'little'))
 
 describe('messages of process groups', () => {
-  test('come back from the wire as they were', () => {
+  test('survive a round trip', () => {
     fc.assert(
       fc.property(payload, one => {
         expect(decoded(encoded(one))).toEqual([one])
@@ -62,7 +62,7 @@ describe('messages of process groups', () => {
     expect(size(rec({ kind: 'JoinList', processes: setOf([rec(name)]) }))).toBe(24 + 144)
     expect(size(rec({ kind: 'GroupMcast', ...name, body: 'abc', size: 3 }))).toBe(184 + 3)
   })
-  test('of a reason or a place that is not known say nothing', () => {
+  test('with an unknown reason or fragment type decode to no payload', () => {
     const part = { group: 'g', pid: 7, msglen: 6, source: { nodeid: 1, conn: 0n }, data: Uint8Array.of(1, 2) }
     expect(decoded(service({ kind: 'CpgProcLeave', group: 'g', pid: 7, reason: 6 }))).toEqual([])
     expect(decoded(service({ kind: 'CpgProcLeave', group: 'g', pid: 7, reason: 0 }))).toEqual([])
@@ -71,7 +71,7 @@ describe('messages of process groups', () => {
       rec({ kind: 'GroupFragment', group: 'g', pid: 7, place: 'LastFragment', body: '\x01\x02', size: 2 }),
     ])
   })
-  test('that come by the thousand are what the tables of all messages make of them', () => {
+  test('are the same on the fast path as in the general codec', () => {
     const wide = fc.constantFrom('g', 'muster-views:g', '\u0100', 'x'.repeat(129))
     const mcast = fc
       .record({ group: fc.oneof(group, wide), pid: fc.oneof(pid, fc.constantFrom(-1, 2 ** 32)), bytes })
@@ -88,7 +88,7 @@ describe('messages of process groups', () => {
       { numRuns: 1_000 },
     )
     expect(written).toBeGreaterThan(300)
-    // Damage where numbers are, and a size that is right all the same.
+    // Corrupts the numeric fields, but keeps the size field correct.
     const place = fc.oneof(fc.constantFrom(0, 4, 5, 7, 13, 21, 29, 157, 165, 173), fc.nat())
     const change = fc.tuple(place, fc.integer({ min: 0, max: 255 }))
     const processes = setOf([rec({ group: 'g', pid: 7 })])
@@ -109,7 +109,7 @@ describe('messages of process groups', () => {
     )
     expect(read).toBeGreaterThan(300)
   })
-  test('with any bytes changed are something or nothing, and never an error', () => {
+  test('never make the decoder throw, whichever bytes are changed', () => {
     const change = fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 }))
     fc.assert(
       fc.property(payload, fc.array(change, { maxLength: 6 }), fc.nat({ max: 400 }), (one, changes, short) => {

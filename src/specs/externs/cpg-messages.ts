@@ -10,10 +10,10 @@ const places = ['', 'FirstFragment', 'NextFragment', 'LastFragment']
 // biome-ignore lint/suspicious/noExplicitAny: a payload of the spec
 type Any = Rec & Record<string, any>
 
-/** Nobody reads who sent a multicast of CPG from here: the ring says it. */
+/** The source field is left zero, because receivers get the sender from the ring. */
 const source = { nodeid: 0, conn: 0n }
 
-/** A payload of process groups (`spec/totem/types.mu`) as corosync's message. Throws `TypeError` for a payload that is none. */
+/** Converts a CPG payload (`spec/totem/types.mu`) to corosync's message. Throws `TypeError` for any other payload. */
 export function cpgMessage(payload: Any): ServiceMessage {
   const { kind, group, pid } = payload
   switch (kind) {
@@ -40,7 +40,7 @@ export function cpgMessage(payload: Any): ServiceMessage {
   }
 }
 
-/** What a message of process groups says: one payload, or nothing when it is none, or of a kind of leave or place that is not known. */
+/** Converts a CPG message to one payload. Other messages, and unknown leave reasons or fragment types, yield none. */
 export function cpgPayloads(message: ServiceMessage): Value[] {
   switch (message.kind) {
     case 'CpgProcJoin':

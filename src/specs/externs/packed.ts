@@ -14,7 +14,7 @@ import { latin1 } from '../../formats/totem/payload.ts'
  */
 const size = 4
 
-/** A payload of process groups, and how it lies in what carries it. */
+/** A value that holds a CPG payload, either directly or in `saying`. */
 interface Carrier {
   readonly payload?: Payload
   readonly saying?: { readonly payload: Payload }
@@ -34,7 +34,7 @@ export function pack(shape: Shape, value: unknown): Uint8Array {
   return packed
 }
 
-/** The value, or nothing when the bytes are none of this shape. Never throws. */
+/** Returns `undefined` if the bytes do not encode a value of this shape. Never throws. */
 export function unpack(shape: Shape, bytes: Uint8Array): Value | undefined {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   if (all.length < size) return undefined
@@ -44,12 +44,12 @@ export function unpack(shape: Shape, bytes: Uint8Array): Value | undefined {
   const read = json === undefined ? { misfit: true } : decode(shape, json)
   if ('misfit' in read) return undefined
   if (end === all.length) return read.value
-  // Bytes behind a value that has no place for them belong to nobody.
+  // Trailing bytes are valid only if the value has an empty body to take them.
   if (payloadOf(read.value)?.body !== '') return undefined
   return withBody(read.value as Carrier, latin1(all.subarray(end)))
 }
 
-/** The same as a text of one character a byte, as machines carry bytes. */
+/** These two use strings of one character per byte, which is how machines hold bytes. */
 export const packedText = (shape: Shape, value: unknown): string => latin1(pack(shape, value))
 export const unpackText = (shape: Shape, text: string): Value | undefined => unpack(shape, Buffer.from(text, 'latin1'))
 

@@ -32,8 +32,8 @@ const payload: fc.Arbitrary<Value> = fc.oneof(
   fc.record({ old: name, new: name }).map(one => rec({ kind: 'DeviceRename', ...one })),
 )
 
-describe('what services say', () => {
-  test('comes back as it was', () => {
+describe('a payload of a service', () => {
+  test('survives a round trip', () => {
     fc.assert(
       fc.property(payload, one => {
         expect(decoded(encoded(one)).map(key)).toEqual([key(one)])
@@ -52,7 +52,7 @@ describe('what services say', () => {
     const casts = setOf(['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'Leaving'])
     expect(hex(encoded(rec({ ...info, about: 1, flags: casts })))).toMatch(/72000000$/)
   })
-  test('is nothing where it does not fit the wire', () => {
+  test('is not sent if it does not fit the wire', () => {
     const names = ['q'.repeat(255), 'ʘ', 'a\0b']
     for (const one of names) expect(encoded(rec({ kind: 'DeviceRegistration', name: one, registers: true }))).toBe('')
     const change = rec({ kind: 'NodeVotes', votes: -1 })
@@ -61,8 +61,8 @@ describe('what services say', () => {
   })
 })
 
-describe('what comes from the wire', () => {
-  test('is a payload or nothing, whatever the message', () => {
+describe('a received message', () => {
+  test('always decodes to at most one payload', () => {
     let payloads = 0
     fc.assert(
       fc.property(service, message => {
@@ -75,7 +75,7 @@ describe('what comes from the wire', () => {
     )
     expect(payloads).toBeGreaterThan(100)
   })
-  test('is nothing when the bytes are none of a message', () => {
+  test('yields no payload if its bytes are invalid', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
         expect(decoded(latin1(bytes)).length).toBeLessThanOrEqual(1)
@@ -83,7 +83,7 @@ describe('what comes from the wire', () => {
       { numRuns: 2000 },
     )
   })
-  test('of a change or an operation that is not known is nothing', () => {
+  test('with an unknown change or operation yields no payload', () => {
     const read = (message: Parameters<typeof encodeService>[0]) =>
       decoded(latin1(encodeGroupMessage({ groups: ['a'], body: encodeService(message) }, 'little')))
     expect(read({ kind: 'VotequorumReconfigure', nodeid: 1, value: 1, param: 4 })).toEqual([])

@@ -25,18 +25,18 @@ const flagBits = {
 const reconfigures = { ExpectedVotes: 1, NodeVotes: 2, WaitForAllCancelled: 3 } as const
 const operations = { unregister: 0, register: 1 } as const
 
-/** The first phase of a change of key. The second is not needed: `Rekeying` of spec/totem/knet.mu knows when the old key may go. */
+/** The first phase of a key change. The second is not needed: `Rekeying` in spec/totem/knet.mu decides when to drop the old key. */
 const activate = 1
 
-/** What a quorum device may be called: corosync copies names up to their NUL into 255 bytes. */
+/** The limit on a quorum device's name: corosync copies it, with its NUL, into 255 bytes. */
 const longestName = 254
 
 // biome-ignore lint/suspicious/noExplicitAny: a payload of the spec
 type Any = Rec & Record<string, any>
 
 /**
- * Gives the machines what they ask of bytes (`extern` in `spec/totem/totempg.mu`): the messages of corosync's services. Bytes are
- * strings of one character each. What does not fit the wire is sent as nothing, and what cannot be read is nothing.
+ * Provides the extern functions of `spec/totem/totempg.mu`, which encode and decode the messages of corosync's services as strings
+ * of one character per byte. A payload that does not fit the wire encodes to ''; an invalid message decodes to an empty list.
  */
 export function provideServices(): void {
   provideShipped({
@@ -116,13 +116,13 @@ function sync(message: SyncMessage): string {
   return latin1(encodeGroupMessage({ groups: [groups.sync], body: encodeSync(message) }, 'little'))
 }
 
-/** The payloads of `spec/totem/types.mu` in one message of totempg's, little endian, one character a byte; none of what they do not have. */
+/** Decodes a little-endian totempg message to payloads of `spec/totem/types.mu`. A message that the spec lacks yields none. */
 export function decodeServices(message: string): Value[] {
   const mcast = readGroupMcast(message)
   return mcast ? [mcast] : decodeAny(message)
 }
 
-/** `decodeServices` by the tables of all messages. */
+/** The general path of `decodeServices`, which handles every kind of message. */
 export function decodeAny(message: string): Value[] {
   const read = decodeGroupMessage(bytesOfLatin1(message), 'little')
   if ('refused' in read) return []

@@ -43,7 +43,7 @@ const payload = fc.record({ group: name, message }).map(one => {
   return rec({ kind: 'FilterMcast', group: latin1(Buffer.from(one.group)), message: one.message })
 })
 
-/** The bytes of a filter in a message of its group, and these bytes in such a message. */
+/** Helpers that extract a filter's bytes from a multicast to its group, and wrap bytes in one. */
 function dataOf(sent: string): Uint8Array {
   const group = decodeGroupMessage(Uint8Array.from(Buffer.from(sent, 'latin1')), 'little')
   if ('refused' in group) throw new Error(group.refused)
@@ -58,8 +58,8 @@ function withData(data: Uint8Array): string {
   return latin1(encodeGroupMessage({ groups: ['a'], body }, 'little'))
 }
 
-describe('what filters say', () => {
-  test('comes back as it was', () => {
+describe('a message of a view filter', () => {
+  test('survives a round trip', () => {
     fc.assert(
       fc.property(payload, one => {
         expect(decoded(encoded(one)).map(key)).toEqual([key(one)])
@@ -75,11 +75,11 @@ describe('what filters say', () => {
     const bytes = '4d560106 00000001 000000000000002c 00000002 0000000000000003 6869'
     expect(Buffer.from(dataOf(sent)).toString('hex')).toBe(bytes.replaceAll(' ', ''))
   })
-  test('is nothing where a number does not fit', () => {
+  test('is not sent if a number does not fit', () => {
     const at = rec({ ring: rec({ rep: 1, seq: 1 }), round: 2 ** 32 })
     expect(encoded(rec({ kind: 'FilterMcast', group: 'g', message: rec({ kind: 'Ready', at }) }))).toBe('')
   })
-  test('damaged or made up is nothing, or something that comes back as it went', () => {
+  test('that is damaged or random is rejected, or survives a round trip', () => {
     const telling = fc.constantFrom(0, 1, 2, 127, 128, 255)
     const change = fc.record({
       at: fc.nat(),

@@ -4,11 +4,11 @@ import type { CpgMcast } from '../../formats/totem/messages.ts'
 import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
 
 /**
- * Groups with views (`spec/groups/views.mu`) speak as multicasts to a closed process group with this before their name: corosync puts
- * them into its order as it does any other, and since nobody is in that group, hands them to no client.
+ * Groups with views (`spec/groups/views.mu`) multicast to a CPG group whose name has this prefix. corosync orders these messages
+ * like any other, but delivers them to no client, because the group has no members.
  */
 export const viewPrefix = 'muster-views:'
-/** So many bytes are left for the name: the field has 128, one of them for the end. */
+/** The bytes that remain for the name: the field has 128, one of them for the NUL. */
 export const longestViewGroup = 127 - viewPrefix.length
 
 // biome-ignore lint/suspicious/noExplicitAny: messages of the spec
@@ -37,18 +37,18 @@ const bits = { quorate: 1, steady: 2, view: 4, memory: 8 } as const
 const allBits = 15
 
 const size = { head: 4, stamp: 16, id: 24, node: 4, entry: 12 } as const
-/** As many nodes as a ring may have. */
+/** The maximum number of nodes in a ring. */
 const mostNodes = 384
-/** Nobody counts so far but by malice, and there sums would not be exact. */
+/** Only a forged counter gets this high. The limit keeps sums of counters exact. */
 const mostCounted = 2 ** 48
 
-/** What a filter says, as a message of process groups. Throws `Unsendable`, and nothing else, when a number does not fit. */
+/** Encodes a view filter's message as a CPG multicast. Throws `Unsendable` if a number does not fit. */
 export function viewMessage(group: string, message: Rec): CpgMcast {
   const data = encode(message as Any)
   return { kind: 'CpgMcast', group: viewPrefix + group, pid: 1, source: { nodeid: 0, conn: 0n }, data }
 }
 
-/** What a message to such a group says: one payload, or nothing when its bytes are none of a filter. */
+/** Decodes a multicast to such a group to one payload, or to none if its bytes are not a view filter's message. */
 export function viewPayloads({ group, data }: CpgMcast): Value[] {
   const read = reading(() => ({ message: decode(data) }))
   if ('refused' in read) return []

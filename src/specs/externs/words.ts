@@ -6,13 +6,13 @@ import { provideCibDeltas } from './cib-delta.ts'
 import { packedText, unpackText } from './packed.ts'
 import { provideShipped } from './provide.ts'
 
-/** Machines whose words ride on the ring as messages of a process group: the released module of each, and the signal with its words. */
+/** The machines that send their messages through a CPG group: the released module of each, and the signal that carries them. */
 const carriers: Readonly<Record<string, readonly [module: string, signal: string]>> = {
   ParentWords: ['satellite-nodes', 'Tell'],
   ControllerWords: ['cluster-nodes', 'Announce'],
 }
 
-/** Gives them what they ask of bytes (`extern` in their modules). Other machines ask for nothing. */
+/** Provides the extern functions that a machine needs: the codec of its messages, or the replicator's CIB deltas. */
 export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
   const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
   if (name === 'Replicator' && cluster) provideCibDeltas(cluster)

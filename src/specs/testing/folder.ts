@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { onTestFinished, vi } from 'vitest'
 
-/** A folder with these files, until the test ends. */
+/** Creates a folder with these files, and removes it when the test ends. */
 export function folderWith(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(path.join(tmpdir(), 'muster-project-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
@@ -14,7 +14,7 @@ export function folderWith(files: Readonly<Record<string, string>>): string {
   return root
 }
 
-/** The exit code of a verb, and what it prints on both streams. */
+/** Runs a command, and returns its exit code with its output on stdout and stderr. */
 export async function said(verb: () => Promise<number>): Promise<{ code: number; text: string }> {
   const chunks: unknown[] = []
   const spies = [process.stdout, process.stderr].map(stream =>

@@ -22,7 +22,7 @@ import { Subject } from '../subject.ts'
 import { wordingOf } from '../wording.ts'
 import { type Exposure, exposureOf, type Settled } from './exposure.ts'
 
-/** What an operator is about to do. */
+/** An operator's planned action. */
 export interface Proposal {
   /** The new CIB; its status is ignored. */
   readonly cib?: Element

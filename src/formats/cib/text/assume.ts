@@ -7,7 +7,7 @@ import { append, descendants, type Part, pairsAt, part, section, valuesIn } from
 import { fitToStatus } from './shown.ts'
 import type { Status } from './status.ts'
 
-/** Fills in what a text does not tell, with what is usual and sound: a finding should come from what was posted. */
+/** Fills in missing configuration with common, sound values, so that findings come from the posted text and not from its gaps. */
 export function complete(draft: Draft, status: Status): void {
   fitToStatus(draft, status)
   namedResources(draft, status)
@@ -50,7 +50,7 @@ function namedResources(draft: Draft, status: Status): void {
   const remotes = remotesOf(draft, status)
   for (const { resource, at, action } of status.failures.filter(one => !remotes.has(one.resource))) {
     const one = draft.resource(resource.replace(/:\d+$/, ''), at)
-    // The monitor that failed is one that it has.
+    // A recurring operation that failed must be configured on the resource.
     if (action?.interval && one.name === 'primitive' && !draft.defined.has(one))
       section(one, 'operations').children = [part('op', at, { name: action.task, interval: `${action.interval}ms` })]
   }
@@ -87,7 +87,7 @@ function shapeResources(draft: Draft, status: Status): void {
       unknown[0],
       `the text does not show the configuration of ${some(names)}: assuming default options, a monitor, and interleaved clones`,
     )
-  // Members that are added on the way are visited, too.
+  // The loop also visits the members that it adds.
   for (const [id, one] of draft.resources) {
     if ((one.name === 'clone' || one.name === 'group') && draft.membersOf(one).length === 0) {
       if (draft.defined.has(one)) draft.assume(one, 'the text shows a group or clone without a member: one is assumed')
@@ -187,7 +187,7 @@ function fencing(draft: Draft, status: Status): void {
 
 const device = 'assumed-fencing'
 
-/** Agents set these scores, and only `crm_mon -A` shows them. */
+/** Assumes promotion scores where the text has none. Agents set them, and only `crm_mon -A` shows them. */
 function promotion(draft: Draft, status: Status): void {
   const told = new Set(
     [
@@ -203,7 +203,7 @@ function promotion(draft: Draft, status: Status): void {
       .filter(one => one.promoted && (one.resource === clone || members.includes(one.resource)))
       .map(one => one.node)
     const names = members.map(one => `master-${one.attributes.id}`)
-    // Where none is promoted, the agent may well refuse.
+    // If no instance is promoted, the agent may be refusing promotion.
     if (names.some(name => told.has(name)) || (status.shown.has(clone) && promoted.length === 0)) continue
     for (const name of names)
       for (const node of draft.nodes.keys())
@@ -221,7 +221,7 @@ function promotion(draft: Draft, status: Status): void {
   }
 }
 
-/** Whether it had none. */
+/** Adds default monitors unless the resource has one. Returns whether it added any. */
 function addMonitors(one: Part, promotable: boolean): boolean {
   const operations = section(one, 'operations')
   if (operations.children.some(op => op.attributes.name === 'monitor')) return false

@@ -6,7 +6,7 @@ import { constraintCommands, rule } from './pcs-constraints.ts'
 import { type Command, create, marks, resourceCommands } from './pcs-resources.ts'
 import { entry, identifier, NotUnderstood, type Word, Words } from './words.ts'
 
-/** Commands that print, or change nothing that a decision rests on. */
+/** Commands that only print, or whose changes do not affect scheduling. */
 const harmless = [
   /^(?:crm_mon|crm(?: configure)?$|(?:pcs|crm) (?:status|config|host|pcsd|alert|acl|quorum|qdevice|ra|cib)\b)/,
   /^(?:pcs|crm) cluster (?:cib|cib-push|auth|start|enable|disable|status|sync|verify)\b/,
@@ -14,7 +14,7 @@ const harmless = [
   /^(?:pcs|crm) (?:resource|stonith) (?:restart|status|show|failcount show|history)(?: |$)/,
 ]
 
-/** Does what a command of pcs or crm does. Of one that only prints it returns the words. */
+/** Applies a pcs or crm command to the draft. For a read-only command it returns the first words instead. */
 export function readCommand(given: readonly Word[], at: Place, draft: Draft): string | undefined {
   const { rest, flags } = withoutFlags(given)
   const texts = rest.slice(0, 6).map(word => word.text)

@@ -2,7 +2,7 @@ import { type Attributes, append, type Part, part } from './parts.ts'
 import { readRule } from './rules.ts'
 import { actions, capitalised, NotUnderstood, roles, scoreOf, scores, type Words } from './words.ts'
 
-/** The constraints of `crm configure`, from behind their keyword. */
+/** The parsers for the constraints of `crm configure`. Each starts after its keyword. */
 export const crmConstraints: Readonly<Record<string, (words: Words) => Part>> = {
   location,
   colocation,
@@ -24,7 +24,7 @@ function location(words: Words): Part {
   return one
 }
 
-/** From behind the word `rule`. */
+/** Parses a rule, starting after the word `rule`. */
 export function crmRule(words: Words): Part {
   const at = words.place
   const given = words.attributes(/^\$?(?:id|id-ref|role)=/)
@@ -70,7 +70,7 @@ function ticket(words: Words): Part {
   )
 }
 
-/** Just as many resources as the constraint has `sides` make a plain one; anything else makes sets. */
+/** Parses a plain constraint if there is exactly one resource for each of `sides`, and otherwise one with resource sets. */
 function between(name: string, head: Attributes, words: Words, suffix: string, sides: readonly string[]): Part {
   const plain =
     sides.every((_, i) => words.sees(/^(?!_rsc_set_$)[^=()[\]]+$/, i)) && !words.sees(/^[^=]+$/, sides.length)

@@ -7,7 +7,7 @@ import { entry, identifier, NotUnderstood, scoreOf, type Words } from './words.t
 
 type Read = (words: Words, draft: Draft) => void
 
-/** One statement of `crm configure`. */
+/** Applies one statement of `crm configure` to the draft. */
 export function readCrm(words: Words, draft: Draft): void {
   const keyword = words.need('a statement of crm configure')
   const constraint = entry(crmConstraints, keyword)?.(words)
@@ -40,7 +40,7 @@ const statements: Readonly<Record<string, Read>> = {
     for (const id of words.all(identifier))
       if (!draft.constraints.delete(id)) draft.remove(draft.resource(id, words.start), words.start)
   },
-  // Alerts take no part in a decision.
+  // Alerts do not affect scheduling.
   alert: changesNothing,
   show: changesNothing,
   commit: changesNothing,
@@ -193,11 +193,11 @@ function options(words: Words, draft: Draft, where: string, kind: string): void 
     const { id } = one.attributes
     holder.children = [...holder.children.filter(other => id === undefined || other.attributes.id !== id), one]
   }
-  // Who lists the nodes has posted the output of `show`, and not single commands.
+  // A text that lists the nodes is the full output of `show`, not single commands.
   if (where === 'crm_config' && draft.complete.has('nodes')) draft.complete.add('properties')
 }
 
-/** `[TARGET:] DEVICES …`: each word is a level. Without a target they are those of all nodes. */
+/** Parses `[TARGET:] DEVICES …`, where each word is a level. Levels without a target apply to all nodes. */
 function topology(words: Words, draft: Draft): void {
   while (words.more) {
     const at = words.place
@@ -206,7 +206,7 @@ function topology(words: Words, draft: Draft): void {
   }
 }
 
-/** The target as crmsh or pcs writes it. */
+/** Adds a fencing level. `target` has the syntax of crmsh or pcs. */
 export function addLevel(draft: Draft, at: Place, target: string, index: string, devices: string): void {
   const [, pattern] = /^(?:pattern:|regexp%)(.*)$/.exec(target) ?? []
   const [, name, value] = /^(?:attr:|attrib%)?([^=]+)=(.*)$/.exec(target) ?? []
@@ -218,7 +218,7 @@ export function addLevel(draft: Draft, at: Place, target: string, index: string,
   append(section(draft.others, 'fencing-topology'), part('fencing-level', at, { ...whom, index, devices }))
 }
 
-/** crmsh prints as XML what its own syntax cannot say. */
+/** Reads an element that crmsh prints as XML because its own syntax cannot express it. */
 export function readCrmXml(xml: string, at: Place, draft: Draft): void {
   const { root, diagnostics } = readXml(xml, '')
   if (!root) throw new NotUnderstood(at, diagnostics[0]?.message ?? 'expected XML')

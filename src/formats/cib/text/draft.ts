@@ -5,12 +5,12 @@ import { NotUnderstood, type Pair } from './words.ts'
 
 export const top: Place = { line: 1, column: 1 }
 
-/** Elements that all statements of a text may look through, taken together. */
+/** The limit on the elements that the statements of one text may visit in total. */
 const mostWork = 20_000_000
 
-/** A configuration while its text is read. Statements come in any order, and name what is defined later, or never. */
+/** A configuration under construction. Statements come in any order, and may name resources that are defined later or never. */
 export class Draft {
-  /** Its sections, but for nodes, resources and constraints. */
+  /** All sections except nodes, resources and constraints. */
   readonly others = part('configuration', top)
   readonly nodes = new Map<string, Part>()
   readonly resources = new Map<string, Part>()
@@ -18,9 +18,9 @@ export class Draft {
   readonly parents = new Map<Part, Part>()
   /** Resources whose configuration the text has; others are only named in it. */
   readonly defined = new Set<Part>()
-  /** Primitives that a command of pcs has made, and given operations that the text does not show. */
+  /** Primitives created by a pcs command, which adds operations that the text does not show. */
   readonly created = new Set<Part>()
-  /** What the text lists in full: what is not in such a list does not exist. */
+  /** The sections that the text lists in full, so that an absent entry does not exist. */
   readonly complete = new Set<'nodes' | 'properties' | 'resources'>()
   readonly assumptions = new Map<string, Place>()
   /** Resources that only constraints name, each with the defined one that is probably meant. */
@@ -42,7 +42,7 @@ export class Draft {
     return node
   }
 
-  /** A primitive without an agent, until a statement says what it is. */
+  /** Finds or creates a resource. A new one is a primitive without an agent, until a statement gives its kind. */
   resource(id: string, at: Place, kind?: string): Part {
     const one = this.resources.get(id) ?? part('primitive', at, { id })
     this.resources.set(id, one)
@@ -53,7 +53,7 @@ export class Draft {
     return Object.assign(one, { name: kind, attributes: { id } })
   }
 
-  /** Of two definitions the later counts, as when a listing follows the commands that made it. */
+  /** Defines a resource. A later definition replaces an earlier one, as when a listing follows the commands that made it. */
   define(kind: string, id: string, at: Place, attributes: Attributes = {}): Part {
     const one = this.resource(id, at, kind)
     this.spend(at, one.children.length)
@@ -70,7 +70,7 @@ export class Draft {
     return one.name === 'primitive' ? [one] : this.membersOf(one).flatMap(member => this.primitivesOf(member))
   }
 
-  /** Makes it the last member. */
+  /** Moves a resource to the end of a parent's members. */
   adopt(parent: Part, member: Part, at: Place): void {
     const full = parent.name !== 'group' && this.membersOf(parent).some(other => other !== member)
     if (full || !mayHold.get(parent.name)?.includes(member.name))
@@ -87,7 +87,7 @@ export class Draft {
     this.parents.delete(member)
   }
 
-  /** With its members, the constraints on it, and a parent that is left empty. */
+  /** Removes a resource with its members, its constraints, and a parent that becomes empty. */
   remove(one: Part, at: Place): void {
     const parent = this.parents.get(one)
     const gone = new Set(
@@ -108,7 +108,7 @@ export class Draft {
     if (parent && parent.name !== 'bundle' && this.membersOf(parent).length === 0) this.remove(parent, at)
   }
 
-  /** Changes the first set of its kind, as the tools do: an empty value takes the name out. */
+  /** Changes the first set of this kind, as the tools do. An empty value deletes the name. */
   set(holder: Part, kind: string, pairs: readonly Pair[]): void {
     for (const pair of pairs) {
       const set = section(holder, kind, pair)
@@ -126,7 +126,7 @@ export class Draft {
     this.set(section(this.others, 'crm_config'), 'cluster_property_set', pairs)
   }
 
-  /** Without an id it gets the one that pcs would give. One that is told twice is there once. */
+  /** Adds a constraint. One without an id gets the id that pcs would give it. A repeated constraint is stored once. */
   constrain(one: Part): Part {
     const wanted = one.attributes.id ?? usualId(one)
     let id = wanted

@@ -7,14 +7,14 @@ import type { Place } from './lines.ts'
 import { type Attributes, nvpair, type Part, pairsAt, part, valuesIn } from './parts.ts'
 import type { Active, Failure, Status } from './status.ts'
 
-/** What is known of one primitive on one node. */
+/** The state of one primitive on one node. */
 interface Known {
   readonly primitive: Part
   active?: Active
   readonly failures: Failure[]
 }
 
-/** A status section for which Pacemaker would print this status. */
+/** Builds a CIB status section for which Pacemaker would print this status. */
 export function statusSection(draft: Draft, status: Status): Part {
   const remotes = remotesOf(draft, status)
   const names = new Set([...draft.nodes.keys(), ...status.nodes.keys()])
@@ -82,7 +82,7 @@ function knownOn(node: string, probed: readonly Part[], draft: Draft, status: St
     const primitive = draft.resources.get(id)
     if (primitive?.name !== 'primitive') continue
     const known = of(primitive, number && `:${number}`)
-    // It runs there, so the failure bans it no longer: it has expired, or options that are not shown forgive it.
+    // The resource runs there, so the failure no longer bans it: it has expired, or options that are not shown tolerate it.
     if (!(known.active?.failed === false && bans(failure))) known.failures.push(failure)
   }
   return all
@@ -172,7 +172,7 @@ function intervalOf(op: Part | undefined): number {
   return readMs(op?.attributes.interval ?? '') ?? 0
 }
 
-/** That of a recurring action is in its digest; with another digest a failure would be forgotten. */
+/** The timeout of a recurring action is part of its digest. With a wrong digest, the scheduler would clear the failure. */
 function timeoutOf(op: Part | undefined, draft: Draft): string {
   const given =
     op?.attributes.timeout ?? valuesIn(within(draft.others, 'op_defaults'), 'meta_attributes').get('timeout')

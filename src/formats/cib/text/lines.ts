@@ -6,13 +6,13 @@ export interface Place {
   readonly column: number
 }
 
-/** A command, or a line of a listing, together with the lines that go on with it. */
+/** A command, or a line of a listing, together with its continuation lines. */
 export interface Statement extends Place {
   text: string
   readonly indent: number
-  /** How many double quotes it has. */
+  /** The number of double quotes in `text`. */
   quotes: number
-  /** It was typed at a shell. */
+  /** Whether it follows a shell prompt. */
   readonly prompted: boolean
   /** Where each of its lines begins in `text`, and in the file. */
   readonly pieces: (Place & { readonly offset: number })[]
@@ -30,13 +30,13 @@ const tool = /^(?:sudo )?(?:\/usr\/s?bin\/)?(?:pcs|crm|crm_mon)(?:\s|$)/
 export const crmKeyword =
   /^(?:node|primitive|group|modgroup|clone|ms|master|bundle|rsc_template|location|coll?ocation|order|rsc_ticket|property|rsc_defaults|op_defaults|fencing_topology|tag|alert|xml)\s|^fencing_topology$/
 
-/** The statements of a text as it is posted: without quotation marks of mails, prompts and comments, wrapped lines joined. */
+/** Splits a posted text into statements. It drops the quoting of mails, prompts and comments, and joins wrapped lines. */
 export function statementsOf(text: string): readonly Statement[] {
   const statements: Statement[] = []
   const seen = new Set<string>()
   let before: Line | undefined
   for (const line of linesOf(text)) {
-    // Some mail programs put an empty line behind each.
+    // Some mail programs put an empty line after each line.
     if (line.text === '' && before?.text.endsWith('\\')) continue
     const last = statements.at(-1)
     const own = line.text.replace(/\\$/, '')
@@ -62,7 +62,7 @@ function isComment({ text }: Line): boolean {
 
 function linesOf(text: string): readonly Line[] {
   const lines = text.split(/\r\n?|\n/).map(lineOf)
-  // `# pcs …` is root's prompt, unless other commands stand there without one: then it is a comment of a script.
+  // `# pcs …` has root's prompt. If other commands have no prompt, though, the text is a script and the line is a comment.
   const isScript = lines.some(one => one.prompt === '' && tool.test(one.text) && changes.test(one.text))
   return lines.map(one => {
     const [prompt = ''] = /^#\s*/.exec(one.text) ?? []
@@ -82,7 +82,7 @@ function lineOf(raw: string, at: number): Line {
     .replace(/[\u00a0\u2000-\u200b\u202f\ufeff]/g, ' ')
     .replace(/[“”″]/g, '"')
     .replace(/[‘’]/g, "'")
-    // GitHub draws this part of an agent's name.
+    // GitHub renders this part of an agent's name as an emoji.
     .replaceAll('\u{1f493}', ':heartbeat:')
     .trimEnd()
   const [lead = '', blanks = ''] = /^(?:> ?){0,9}(\s*)/.exec(plain) ?? []

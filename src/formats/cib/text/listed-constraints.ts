@@ -5,7 +5,7 @@ import { type Attributes, append, type Part, part } from './parts.ts'
 import { colocation, order, ticket, withSets } from './pcs-constraints.ts'
 import { NotUnderstood, roles, type Words, wordsAt } from './words.ts'
 
-/** The words of a line behind its label, with `(score:50)` and the like as `score=50`. */
+/** Returns the words after a line's label, with `(score:50)` and the like rewritten as `score=50`. */
 export function optionWords({ at, label }: Pick<Labelled, 'at' | 'label'>, text = at.text): Words {
   const plain = text
     .slice(label === '' ? 0 : text.indexOf(':') + 1)
@@ -15,7 +15,7 @@ export function optionWords({ at, label }: Pick<Labelled, 'at' | 'label'>, text 
   return wordsAt(at, plain)
 }
 
-/** The kind of constraint that a line is, where no heading says it. */
+/** Infers the kind of a listed constraint from its line alone, for listings without headings. */
 export function kindOfListed({ text }: Statement): string | undefined {
   if (/^(?:start|stop|promote|demote) (?:resource )?\S+ then (?:start|stop|promote|demote) /.test(text))
     return 'rsc_order'
@@ -23,7 +23,7 @@ export function kindOfListed({ text }: Statement): string | undefined {
   return /^(?:\w+ )?resource (?:pattern )?'\S+ (?:prefers|avoids) /.test(text) ? 'rsc_location' : undefined
 }
 
-/** Reads the lines below one heading of `pcs constraint`. It returns false for a line that is none of them. */
+/** Reads the lines below one heading of `pcs constraint`. `read` returns false for any other line. */
 export class ListedConstraints {
   /** The constraint that was begun last. */
   last: Part | undefined
@@ -90,7 +90,7 @@ export class ListedConstraints {
 
   #add(one: Part): void {
     const { attributes: a } = one
-    // Without --full pcs prints no ids. It has no other command that makes such a constraint.
+    // Without --full, pcs prints no ids. Only its move and ban commands make such a constraint.
     if (
       a.id === undefined &&
       a.node !== undefined &&

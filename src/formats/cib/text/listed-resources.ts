@@ -5,7 +5,7 @@ import type { Nesting } from './nesting.ts'
 import { append, nvpair, operation, type Part, part, section } from './parts.ts'
 import { entry, type Words, wordsAt } from './words.ts'
 
-/** A line of a listing: what stands before its colon, and the words behind it. */
+/** A line of a listing: the label before its colon, and the words after it. */
 export interface Labelled {
   readonly at: Statement
   readonly label: string
@@ -26,7 +26,7 @@ export function beginsResource({ label, words }: Labelled): boolean {
     : entry(collectives, label) !== undefined
 }
 
-/** A line of `pcs resource config`. Returns the element that it is about; nothing if it is no such line. */
+/** Reads a line of `pcs resource config`. Returns the element that it describes, or `undefined` for any other line. */
 export function listedResource(line: Labelled, nesting: Nesting, draft: Draft): Part | undefined {
   const { at, label, words } = line
   if (beginsResource(line)) return begin(line, nesting, draft)

@@ -21,7 +21,7 @@ type Topic =
   | 'addresses'
   | 'aside'
 
-/** What is `aside` takes no part in a decision. */
+/** The topic below each heading. Ignored topics do not affect scheduling. */
 const headings: Readonly<Record<string, Topic>> = {
   Resources: 'resources',
   'Stonith Devices': 'resources',
@@ -64,12 +64,12 @@ export class Listing {
     this.#nesting = new Nesting(draft)
   }
 
-  /** The output of this command follows. */
+  /** Announces that the output of this command follows. */
   expect(command: string): void {
     this.#begin(askedBy.find(([pattern]) => pattern.test(command))?.[1])
   }
 
-  /** Whether it is a line of a listing. */
+  /** Returns whether the line belongs to a listing. */
   read(at: Statement): boolean {
     const [head = '', label = ''] = /^([A-Z][a-z]+(?: [A-Za-z]+){0,2})(?: \([a-z ]+\))?:(?=\s|$)/.exec(at.text) ?? []
     const words = new Words(wordsOf(at).slice(head === '' ? 0 : head.split(' ').length), at)
@@ -91,7 +91,7 @@ export class Listing {
     this.#nesting.close()
   }
 
-  /** Whether it is one. Some lines tell their topic without. */
+  /** Returns whether the line is a heading. Some other lines also set the topic, by their form. */
   #heading(line: Labelled): boolean {
     const { at, label, words } = line
     const [, kind] = /^(Location|Colocation|Order|Ticket)(?:ing)?(?: Set)? Constraints$/.exec(label) ?? []

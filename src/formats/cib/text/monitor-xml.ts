@@ -10,7 +10,7 @@ interface Open {
 /** crm_mon nests five deep. */
 const deepest = 16
 
-/** What crm_mon would print as text for its XML, each statement on the line of its element. Never throws. */
+/** Converts crm_mon's XML to its text form, with each statement on the line of its element. Never throws. */
 export function monitorText(xml: string): string {
   const parser = new SaxesParser()
   const open: Open[] = []
@@ -30,7 +30,7 @@ export function monitorText(xml: string): string {
   try {
     parser.write(xml.trimEnd()).close()
   } catch {
-    // No reader knows this line, so the verdict says that something is missing.
+    // No parser accepts this line, so the verdict reports that input is missing.
     put('The XML is damaged from here on')
   }
   return lines.join('\n')
@@ -73,7 +73,7 @@ function lineOf({ name, values: a }: Open, open: readonly Open[]): string | unde
   }
 }
 
-/** Only what differs from the default: the reader takes a named stonith-enabled to mean that the devices are shown. */
+/** Prints only values that differ from the default: the parser takes any stonith-enabled to mean that the devices are shown. */
 function propertiesOf(a: Values): string | undefined {
   const pairs = [
     a['stonith-enabled'] === 'false' && 'stonith-enabled=false',

@@ -9,7 +9,7 @@ interface Level {
   members?: number
 }
 
-/** Which resource a line of a listing is about. Indents tell it, and posts do not always keep them. */
+/** Tracks which resource a line of a listing belongs to. It uses indentation, which posted texts sometimes lose. */
 export class Nesting {
   readonly #draft: Draft
   #open: Level[] = []
@@ -22,12 +22,12 @@ export class Nesting {
     this.#open = []
   }
 
-  /** The innermost resource that is indented less; the last one where none is. */
+  /** Returns the innermost open resource that is indented less than the line, or else the last one. */
   around({ indent }: Statement): Part | undefined {
     return (this.#open.findLast(level => level.indent < indent) ?? this.#open.at(-1))?.resource
   }
 
-  /** Returns the resource that it is listed in. */
+  /** Opens a resource, and returns the group, clone or bundle that it is listed in. */
   enter(resource: Part, at: Statement): Part | undefined {
     this.#open.length = this.#open.findLastIndex(level => this.#holds(level, resource, at)) + 1
     const level = this.#open.at(-1)

@@ -1,7 +1,7 @@
 import type { Place } from './lines.ts'
 import type { Pair, Words } from './words.ts'
 
-/** An element that later lines may change. */
+/** A mutable XML element, which later lines may change. */
 export interface Part {
   name: string
   attributes: Record<string, string>
@@ -24,7 +24,7 @@ export function append(parent: Part, child: Part): Part {
   return child
 }
 
-/** The first child of this name, which is made if there is none. */
+/** Returns the first child of this name, and creates it if there is none. */
 export function section(parent: Part, name: string, at: Place = parent): Part {
   return parent.children.find(child => child.name === name) ?? append(parent, part(name, at))
 }
@@ -37,7 +37,7 @@ export function pairsAt({ line, column }: Place, values: Readonly<Record<string,
   return Object.entries(values).map(([name, value]) => ({ name, value, line, column }))
 }
 
-/** The values in all sets of a kind, whatever their rules say. */
+/** Returns the values in all sets of a kind, ignoring their rules. */
 export function valuesIn(holder: Part | undefined, kind: string): Map<string, string> {
   const pairs = (holder?.children ?? []).flatMap(set => (set.name === kind ? set.children : []))
   return new Map(
@@ -54,7 +54,7 @@ export function descendants(one: Part): Part[] {
 const ofOperations =
   /^(?:id|interval|timeout|role|on-fail|enabled|start-delay|interval-origin|record-pending|description|requires)$/
 
-/** What the schema does not have as an attribute of an operation is a parameter of it. */
+/** Builds an `op`. Pairs that the schema does not allow as its attributes become its parameters. */
 export function operation(name: string, at: Place, pairs: readonly Pair[], interval = '0s'): Part {
   const own = pairs.filter(one => ofOperations.test(one.name)).map(one => [one.name, one.value])
   const others = pairs.filter(one => !ofOperations.test(one.name)).map(nvpair)

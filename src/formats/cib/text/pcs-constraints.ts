@@ -3,7 +3,7 @@ import { type Attributes, append, type Part, part } from './parts.ts'
 import { readRule } from './rules.ts'
 import { actions, capitalised, identifier, roles, scoreOf, scores, type Words, wordsAt } from './words.ts'
 
-/** `[ACTION] A then [ACTION] B [OPTIONS]`: commands and listings of pcs say it alike. */
+/** Parses `[ACTION] A then [ACTION] B [OPTIONS]`, which is the same in the commands and listings of pcs. */
 export function order(words: Words): Part {
   if (words.sees('set')) return withSets('rsc_order', words)
   const side = (name: string) => ({
@@ -40,7 +40,7 @@ function party(side: string, words: Words): Attributes {
   return { [`${side}-role`]: hasRole ? capitalised(words.take(roles)) : undefined, [side]: words.need('a resource') }
 }
 
-/** They end the line. */
+/** Parses the options that end the line. */
 function optionsOf(words: Words): Attributes {
   const options = words.attributes()
   words.end()
@@ -84,7 +84,7 @@ function location(words: Words, draft: Draft): void {
   } while (words.more)
 }
 
-/** The rest of the line; pcs 0.12 takes it as one word. */
+/** Parses the rest of the line as a rule. pcs 0.12 takes it as one word. */
 export function rule(words: Words, options: Attributes): Part {
   const at = words.place
   const given = words.all(/^/)
@@ -100,7 +100,7 @@ function remove(words: Words, draft: Draft): void {
   for (const id of words.all(identifier)) draft.constraints.delete(id)
 }
 
-/** By the words that follow `pcs constraint`. */
+/** The subcommands of `pcs constraint`. */
 export const constraintCommands: Readonly<Record<string, (words: Words, draft: Draft) => void>> = {
   location,
   'location add': (words, draft) => {

@@ -89,7 +89,7 @@ export function marks(values: Readonly<Record<string, string>>): Command {
   }
 }
 
-/** The constraints that crm_resource leaves behind. */
+/** The command for a ban or a move. It adds the constraint that crm_resource leaves behind. */
 function pins(bans: boolean): Command {
   return (words, draft, flags) => {
     const [rsc, node] = [words.need('a resource'), words.need('a node (the text does not show where the resource ran)')]
@@ -104,7 +104,7 @@ function pins(bans: boolean): Command {
 
 const ungroup: Command = (words, draft) => dissolve(named(words, draft), allNamed(words, draft), words.start, draft)
 
-/** By the words that follow `pcs resource`. */
+/** The subcommands of `pcs resource`. */
 export const resourceCommands = {
   create: create(readAgent),
   update: (words, draft) => settings(named(words, draft), words, draft, true),

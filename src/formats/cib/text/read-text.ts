@@ -14,8 +14,9 @@ import { NotUnderstood, type Word, Words, wordsOf } from './words.ts'
 const most = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, remarks: 50 }
 
 /**
- * Reads what pcs, crmsh and crm_mon print, and their commands, in any mixture. Elements have the places of the lines that they
- * come from. Never throws; `root` is absent when there is an error.
+ * Builds a CIB from any mixture of the commands and outputs of pcs, crmsh and crm_mon. `lines` splits the text into statements,
+ * the parser of each tool applies them to a `Draft`, `assume` fills the gaps, and `history` builds the status section.
+ * Elements have the positions of their source lines. Never throws; `root` is absent when there is an error.
  */
 export function readText(
   text: string,
@@ -104,7 +105,7 @@ function readAll(statements: readonly Statement[]) {
   return { draft, status: readers.monitor.last, unread }
 }
 
-/** What pcs answers to a command, and what is typed between statements of crm. */
+/** Ignored lines: the replies of pcs, and the commands that are typed between statements of crm. */
 const chatter =
   /^(?:Adding \S+ \S+ \(kind: |Assumed agent name |CIB updated$|Warning: Defaults do not apply|(?:configure|commit|verify|show|end|up|quit|exit|bye|EOF)$)/
 
@@ -125,7 +126,7 @@ function read(one: Statement, readers: Readers): boolean {
   return true
 }
 
-/** Those that `;` or `&&` join, up to a comment, a pipe or a redirection. */
+/** Splits a line into the commands that `;` or `&&` join, up to a comment, a pipe or a redirection. */
 function commandsIn(one: Statement): readonly Word[][] {
   const commands: Word[][] = [[]]
   for (const word of wordsOf({ ...one, text: one.text.replace(/;\s*$/, '') })) {

@@ -3,7 +3,7 @@ import type { Words } from './words.ts'
 
 const deepest = 16
 
-/** A rule as crmsh and pcs write it. `and` and `or` bind alike, from the left, as in pcs. */
+/** Parses a rule of crmsh or pcs. `and` and `or` have equal precedence and associate to the left, as in pcs. */
 export function readRule(words: Words, attributes: Attributes, depth = 0): Part {
   const at = words.place
   let parts = [term(words, depth)]

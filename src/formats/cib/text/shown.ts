@@ -2,7 +2,7 @@ import { type Draft, top } from './draft.ts'
 import { type Part, section, valuesIn } from './parts.ts'
 import type { Active, Status } from './status.ts'
 
-/** Gives resources that only a status names the options without which Pacemaker would not leave them as they are shown. */
+/** For resources that only a status names, sets the options that make Pacemaker leave them as shown. */
 export function fitToStatus(draft: Draft, status: Status): void {
   const running = new Map<Part, Active[]>()
   for (const one of status.active) {

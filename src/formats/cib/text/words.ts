@@ -1,7 +1,7 @@
 import { isSecretName, masked } from '../secrets.ts'
 import type { Place, Statement } from './lines.ts'
 
-/** Without its quotation marks. */
+/** A shell word, without its quotation marks. */
 export interface Word extends Place {
   readonly text: string
 }
@@ -11,7 +11,7 @@ export interface Pair extends Place {
   readonly value: string
 }
 
-/** Ends the reading of one statement; the others are read on. */
+/** Aborts the parsing of one statement. Parsing continues with the next. */
 export class NotUnderstood extends Error {
   readonly at: Place
   constructor(at: Place, message: string) {
@@ -25,7 +25,7 @@ export const roles = /^(?:master|slave|promoted|unpromoted|started|stopped)$/i
 export const actions = /^(?:start|stop|promote|demote)$/i
 export const scores = /^[-+]?(?:\d+|inf|infinity)$/i
 
-/** As a shell splits a line. */
+/** Splits a line into words, as a shell does. */
 export function wordsOf({ text, pieces }: Pick<Statement, 'text' | 'pieces'>): Word[] {
   let piece = 0
   return [...text.matchAll(/(?:[^\s"'\\]+|\\\S|"(?:[^"\\]|\\.)*"|'[^']*'|["'])+/g)].map(({ 0: raw, index }) => {
@@ -43,7 +43,7 @@ function unquoted(raw: string): string {
   )
 }
 
-/** The words of a part of a statement, all at one place. */
+/** Splits a text into words that all report the same position. */
 export function wordsAt({ line, column }: Place, text: string): Words {
   const words = wordsOf({ text, pieces: [{ line, column, offset: 0 }] })
   return new Words(
@@ -52,7 +52,7 @@ export function wordsAt({ line, column }: Place, text: string): Words {
   )
 }
 
-/** Words that are taken from left to right. */
+/** A cursor that consumes words from left to right. */
 export class Words {
   readonly start: Place
   readonly #all: readonly Word[]
@@ -90,7 +90,7 @@ export class Words {
     return taken
   }
 
-  /** All `name=value` that follow. */
+  /** Consumes all `name=value` words that follow. */
   pairs(pattern = /^[^=\s(]+=/): Pair[] {
     const pairs: Pair[] = []
     while (this.sees(pattern)) {
@@ -101,7 +101,7 @@ export class Words {
     return pairs
   }
 
-  /** The same as attributes of an element. crmsh writes some of them with a dollar sign. */
+  /** Consumes such pairs as the attributes of an element. crmsh writes some names with a dollar sign. */
   attributes(pattern?: RegExp): Record<string, string> {
     return Object.fromEntries(this.pairs(pattern).map(({ name, value }) => [name.replace(/^\$/, ''), value]))
   }
@@ -111,7 +111,7 @@ export class Words {
   }
 
   fail(what: string): never {
-    // A word has lost its quotation marks, so all behind the name may be a secret.
+    // The word has lost its quotation marks, so everything after the name may be a secret.
     const word = this.#all[this.#next]?.text.replace(/^([^=]*)=.*/s, (all, name) =>
       isSecretName(name) ? `${name}=***` : all,
     )
@@ -120,7 +120,7 @@ export class Words {
   }
 }
 
-/** As the schema spells roles and kinds. */
+/** Capitalises a role or kind, as the schema spells them. */
 export function capitalised(word: string | undefined): string | undefined {
   return word && word.charAt(0).toUpperCase() + word.slice(1).toLowerCase()
 }
@@ -132,7 +132,7 @@ export function scoreOf(word: string): string {
     .replace(/^advisory$/i, '0')
 }
 
-/** What a table has for a word of the text, which may be `constructor`. */
+/** Looks up a word of the text in a table. It ignores inherited keys such as `constructor`. */
 export function entry<T>(table: Readonly<Record<string, T>>, word: string | undefined): T | undefined {
   return word !== undefined && Object.hasOwn(table, word) ? table[word] : undefined
 }
