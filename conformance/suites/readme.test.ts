@@ -41,7 +41,7 @@ function examplesOf(page: string): Example[] {
 }
 
 /** Commands that take more than a few seconds. `.ci/run` runs them. */
-const dear = /--matrix|--fix|qdevice|mutate|Clusters|TwoPhase8|--resume|TicketRegistry|gen --check|fmt --check/
+const slow = /--matrix|--fix|qdevice|mutate|Clusters|TwoPhase8|--resume|TicketRegistry|gen --check|fmt --check/
 
 /** Splits a line into words with the shell. */
 function wordsOf(command: string): string[] {
@@ -59,7 +59,7 @@ const examples = pages.flatMap(examplesOf).filter(({ commands }) => commands.len
 test('the pages have examples', () => expect(examples.length).toBeGreaterThan(20))
 
 for (const { page, commands, quoted } of examples) {
-  const chosen = commands.filter(({ command }) => thorough || !dear.test(command))
+  const chosen = commands.filter(({ command }) => thorough || !slow.test(command))
   if (chosen.length === 0) continue
   test(`${page}: muster ${chosen[0]?.command}`, async () => {
     let output = ''

@@ -143,7 +143,7 @@ export async function run(names: readonly string[], options: Options): Promise<n
     options.write(`${(await recordTraces()).map(name => `recorded traces/${name}`).join('\n')}\n`)
     return 0
   }
-  const corpus = options.corpus ?? process.env.MUSTER_CORPUS ?? beside()
+  const corpus = options.corpus ?? process.env.MUSTER_CORPUS ?? defaultCorpus()
   if (options.corpus !== undefined && !existsSync(options.corpus)) {
     options.write(`${options.corpus} is not there\n`)
     return 4
@@ -183,13 +183,13 @@ function failingIfRequired(result: SuiteResult, maySkip: readonly string[] | und
 async function resultsOf(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
   const waiting = names.filter(name => daemons.includes(name))
   const computing = names.filter(name => !daemons.includes(name))
-  if (waiting.length === 0 || computing.length === 0 || availableParallelism() < 2) return inTurn(names, options)
-  const [waited, computed] = await Promise.all([inTurn(waiting, options), apart(computing, options)])
+  if (waiting.length === 0 || computing.length === 0 || availableParallelism() < 2) return runSerially(names, options)
+  const [waited, computed] = await Promise.all([runSerially(waiting, options), apart(computing, options)])
   const found = new Map([...waiting, ...computing].map((name, i) => [name, [...waited, ...computed][i] as SuiteResult]))
   return names.map(name => found.get(name) as SuiteResult)
 }
 
-async function inTurn(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
+async function runSerially(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
   const results: SuiteResult[] = []
   for (const name of names) {
     const started = performance.now()
@@ -199,7 +199,7 @@ async function inTurn(names: readonly string[], options: SuiteOptions): Promise<
   return results
 }
 
-function beside(): string | undefined {
+function defaultCorpus(): string | undefined {
   const folder = path.resolve(packageRoot(), '..', 'shared', 'corpus')
   return existsSync(folder) ? folder : undefined
 }

@@ -15,7 +15,7 @@ export interface ModelCheck {
 }
 
 /** Limits the search, so that a model with unbounded states does not run for as long as the editor. */
-const mostSeconds = 120
+const maxSeconds = 120
 
 /** Copies the texts, saved or not, to an empty folder and checks a model there. A child process keeps the server responsive. */
 export function checkModel(
@@ -31,7 +31,7 @@ export function checkModel(
   }
   const page = path.join(folder, `${model}.html`)
   const muster = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
-  const args = [muster, 'check', model, '--spec', 'spec', '--max-seconds', `${mostSeconds}`, '--report', `html=${page}`]
+  const args = [muster, 'check', model, '--spec', 'spec', '--max-seconds', `${maxSeconds}`, '--report', `html=${page}`]
   return new Promise(resolve => {
     execFile(process.execPath, args, { cwd: folder, signal, maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
       const [summary = ''] = (stdout || stderr || String(error)).split('\n')

@@ -13,7 +13,7 @@ export interface Cursor extends Occurrence {
 }
 
 /** The sorts of declaration that a name's context allows. With `owners`, it must belong to one of them, regardless of scope. */
-interface Wanted {
+interface NameContext {
   readonly sorts: readonly Sort[]
   readonly owners?: readonly (string | undefined)[]
 }
@@ -25,7 +25,7 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
     .filter(one => one.name.text === name.text || one.name.source === name.text)
   const itself = named.find(one => one.source === source && one.name.span.start === name.span.start)
   if (itself) return itself
-  const { sorts, owners } = wantedAt(cursor)
+  const { sorts, owners } = contextAt(cursor)
   const fitting = named.filter(one => sorts.includes(one.sort))
   if (owners) return fitting.find(one => owners.includes(one.owner))
   const inScope = fitting.filter(one => one.source === source && one.scope && covers(one.scope, name.span.start))
@@ -49,12 +49,12 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
     imported ??
     ofThisItem ??
     implied[0] ??
-    (around.some(speaksOfNodes) ? fitting.find(one => one.sort === 'item') : undefined)
+    (around.some(allowsStackNames) ? fitting.find(one => one.sort === 'item') : undefined)
   )
 }
 
 /** Within these nodes, the machines and signals of a stack may be named without a `use`. */
-const speaksOfNodes = ({ kind }: Syntax) => kind === 'model' || kind === 'scenario' || kind === 'dot' || kind === 'part'
+const allowsStackNames = ({ kind }: Syntax) => kind === 'model' || kind === 'scenario' || kind === 'dot' || kind === 'part'
 
 /** This module, the other files of its machines, and all that they use, the nearest first. */
 function modulesFrom({ analysis, source }: Cursor): SourceTree[] {
@@ -85,12 +85,12 @@ export function typesAround({ analysis, source, around }: Cursor): Types {
   return home ? typesOf(home, source.file) : typesOf(modules.get(source.module) as TModule)
 }
 
-const values: Wanted = { sorts: ['local', 'field', 'item', 'group', 'case'] }
-const fieldOf = (owner: string | undefined): Wanted => ({ sorts: ['field'], owners: [owner] })
+const values: NameContext = { sorts: ['local', 'field', 'item', 'group', 'case'] }
+const fieldOf = (owner: string | undefined): NameContext => ({ sorts: ['field'], owners: [owner] })
 const nameOf = (type: Type | undefined) => (type && 'name' in type ? type.name : undefined)
 const isUpper = (name: Ident) => /^[A-Z]/.test(name.text)
 
-function wantedAt(cursor: Cursor): Wanted {
+function contextAt(cursor: Cursor): NameContext {
   const {
     name,
     around: [node, parent, above],
@@ -137,7 +137,7 @@ function wantedAt(cursor: Cursor): Wanted {
 }
 
 /** Resolves a capitalised name. A phase or a case may have the same name as a message. */
-function upperAt(cursor: Cursor): Wanted {
+function upperAt(cursor: Cursor): NameContext {
   const [node] = cursor.around
   if (!node) return values
   if (node.kind === 'become' || node.kind === 'casePattern' || ('phases' in node && node.phases.includes(cursor.name)))
@@ -149,7 +149,7 @@ function upperAt(cursor: Cursor): Wanted {
   return { sorts: ['case'], owners: [typed.type.name, typed.type.name.replace(/Phase$/, '')] }
 }
 
-function memberAt(cursor: Cursor, node: Syntax): Wanted {
+function memberAt(cursor: Cursor, node: Syntax): NameContext {
   const typed = typesAround(cursor).at(node.span)
   const item = cursor.around.at(-2)
   switch (typed?.kind) {

@@ -11,7 +11,7 @@ export const checkCommand = 'muster.checkModel'
 
 /** Offers "check this model" above each model that can be explored. */
 export function serveLenses(connection: Connection, workspace: Workspace, showsDocuments: () => boolean): void {
-  const tell = (type: MessageType, message: string) =>
+  const showMessage = (type: MessageType, message: string) =>
     connection.sendNotification(ShowMessageNotification.type, { type, message })
   const modelsIn = async (uri: string) => {
     const found = await workspace.parsed(uri)
@@ -37,7 +37,7 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
 
   connection.onExecuteCommand(async ({ arguments: [uri, name] = [] }, request) => {
     const found = (await modelsIn(String(uri))).find(one => one.model.name === name)
-    if (!found) return tell(MessageType.Error, `there is no model ${name} to check in ${uri}`)
+    if (!found) return showMessage(MessageType.Error, `there is no model ${name} to check in ${uri}`)
     checks.at(-1)?.stop.abort()
     const [folder, stop] = [mkdtempSync(path.join(tmpdir(), 'muster-check-')), new AbortController()]
     checks.push({ folder, stop })
@@ -51,6 +51,6 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
     const url = page && pathToFileURL(page).href
     const shown =
       url && showsDocuments() && (await connection.window.showDocument({ uri: url, external: true })).success
-    return tell(holds ? MessageType.Info : MessageType.Warning, url && !shown ? `${summary}; see ${url}` : summary)
+    return showMessage(holds ? MessageType.Info : MessageType.Warning, url && !shown ? `${summary}; see ${url}` : summary)
   })
 }

@@ -12,10 +12,10 @@ import { aliasedUse, libraryFiles, libraryModules, meanings } from '../lang/libr
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideServices } from './externs/services.ts'
-import { provideWords } from './externs/words.ts'
+import { provideExterns } from './externs/words.ts'
 import { generatedMachines } from './generated.ts'
 import { isSpecFile, packageRoot, shippedFolder, specFolder } from './project.ts'
-import { parsedBefore } from './trees.ts'
+import { cachedParse } from './trees.ts'
 
 export { generatedMachines } from './generated.ts'
 export { packageRoot, projectRoot, shippedFolder, specFolder } from './project.ts'
@@ -35,10 +35,10 @@ export interface Specs {
 
 /** A folder's name in diagnostics: `spec` for the project's and the shipped one, else its path from the working directory. */
 function labelOf(folder: string): string {
-  const place = path.resolve(folder)
-  if (place === shippedFolder() || (path.basename(place) === 'spec' && place === specFolder())) return 'spec'
-  const relative = path.relative('.', place) || '.'
-  return (relative.startsWith('..') ? place : relative).split(path.sep).join('/')
+  const absolute = path.resolve(folder)
+  if (absolute === shippedFolder() || (path.basename(absolute) === 'spec' && absolute === specFolder())) return 'spec'
+  const relative = path.relative('.', absolute) || '.'
+  return (relative.startsWith('..') ? absolute : relative).split(path.sep).join('/')
 }
 
 /** Every `.mu` below a folder, in the order of their paths. The names of the files begin with `label`. */
@@ -55,9 +55,9 @@ export function readSources(folder: string, label = labelOf(folder), prefix = ''
 const sourcesRead = new Map<string, Source>()
 
 /** Returns the same object while the text is unchanged, because parse results are cached by its identity. */
-function sourceOf(place: string, module: string, file: string): Source {
-  const id = `${place}\n${file}`
-  const [text, before] = [readFileSync(place, 'utf8'), sourcesRead.get(id)]
+function sourceOf(absolute: string, module: string, file: string): Source {
+  const id = `${absolute}\n${file}`
+  const [text, before] = [readFileSync(absolute, 'utf8'), sourcesRead.get(id)]
   if (before?.text === text) return before
   const one = { module, file, text }
   sourcesRead.set(id, one)
@@ -76,15 +76,15 @@ export async function loadPortable(folder = specFolder()): Promise<Specs> {
 
 /** Loads only the given modules and those that they use. */
 export async function loadUsed(folder: string, ...from: readonly Source[]): Promise<Specs> {
-  return used(folder, readSources(folder), from)
+  return loadClosure(folder, readSources(folder), from)
 }
 
-async function used(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
+async function loadClosure(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
   const specs = await loaded(withLibrary(closure(all, roots), folder))
   const leavesModels = all.some(one => !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text))
   // The warning "happens in no model" is valid for the folder's files only if all its models were loaded.
-  const doubtful = ({ code, file }: Diagnostic) => code === 'MU085' && all.some(one => one.file === file)
-  return leavesModels ? { ...specs, diagnostics: specs.diagnostics.filter(one => !doubtful(one)) } : specs
+  const needsAllModels = ({ code, file }: Diagnostic) => code === 'MU085' && all.some(one => one.file === file)
+  return leavesModels ? { ...specs, diagnostics: specs.diagnostics.filter(one => !needsAllModels(one)) } : specs
 }
 
 /** Loads files from any folder, with the modules that they use from the project of the first. */
@@ -108,7 +108,7 @@ export async function loadModels(names: readonly string[], folder?: string): Pro
         sources.find(one => declaresModel(one, currentName(name))) ??
         [],
     )
-    return roots.length > 0 && roots.length === names.length ? used(home, sources, roots) : undefined
+    return roots.length > 0 && roots.length === names.length ? loadClosure(home, sources, roots) : undefined
   }
   for (const home of new Set(folder === undefined ? [specFolder(), shippedFolder()] : [folder])) {
     const found = among(home, readSources(home))
@@ -139,7 +139,7 @@ export async function loaded(sources: readonly Source[]): Promise<Specs> {
 
 /** A cache of checked sets of files, the most recent first. Checking all shipped specs takes a second. */
 const lastChecked: { readonly sources: readonly Source[]; readonly made: Promise<Checked>; saved: number }[] = []
-const mostChecked = 3
+const maxChecked = 3
 
 /** Returns the cached program if the same files were checked recently. */
 function checked(sources: readonly Source[]): Promise<Checked> {
@@ -151,7 +151,7 @@ function checked(sources: readonly Source[]): Promise<Checked> {
   now.saved += sources.length
   lastChecked.unshift(now)
   // The set that saves the most work stays: a large one that is often asked for.
-  if (lastChecked.length > mostChecked) {
+  if (lastChecked.length > maxChecked) {
     const best = lastChecked.reduce((a, b) => (b.saved > a.saved ? b : a))
     lastChecked.splice(lastChecked.at(-1) === best ? -2 : -1, 1)
   }
@@ -165,7 +165,7 @@ async function parsedAndChecked(sources: readonly Source[]): Promise<Checked> {
 /** The parser is loaded only if some file was not parsed before. */
 export async function parsedSource(one: Source): Promise<Source & Parsed> {
   const known =
-    parsedFiles.get(one) ?? parsedBefore(one) ?? (await import('../lang/parse.ts')).parse(one.text, one.file)
+    parsedFiles.get(one) ?? cachedParse(one) ?? (await import('../lang/parse.ts')).parse(one.text, one.file)
   parsedFiles.set(one, known)
   return { ...one, ...known }
 }
@@ -239,14 +239,14 @@ export async function linkMachines(program: TProgram): Promise<(name: string) =>
     const typed = known.get(name)
     if (!typed) throw new Error(`no machine ${name}`)
     const made = generated.get(name)
-    const one = made && made.hash === typed.hash ? placed(made, typed) : interpretMachine(typed, program)
-    provideWords(one)
+    const one = made && made.hash === typed.hash ? withSourceSites(made, typed) : interpretMachine(typed, program)
+    provideExterns(one)
     linked.set(name, one)
     return one
   }
 }
 
 /** Generated code names its source `spec/…`, which is another file if the machine is the library's or lies in another folder. */
-function placed(made: AnyMachine, typed: TMachine): AnyMachine {
+function withSourceSites(made: AnyMachine, typed: TMachine): AnyMachine {
   return made.sites[0]?.file !== typed.sites[0]?.file ? { ...made, sites: typed.sites } : made
 }

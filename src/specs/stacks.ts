@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../core/machine.ts'
 import type { Stack } from '../core/stack.ts'
-import { provideWords } from './externs/words.ts'
+import { provideExterns } from './externs/words.ts'
 import { generatedMachines } from './generated.ts'
 
 /** The stack of `spec/corosync/stacks.mu`, lowest first. A test checks that the two agree. */
@@ -86,7 +86,7 @@ export function receiverIn({ machines }: Stack, names: readonly string[]): Recei
 async function stackOf(name: string, names: readonly string[]): Promise<Stack> {
   const machineOf = (await generated(names)) ?? (await interpreted())
   const machines = names.map(machineOf)
-  machines.forEach(provideWords)
+  machines.forEach(provideExterns)
   return { name, machines }
 }
 

@@ -14,19 +14,19 @@ const built = path.basename(path.resolve(here, '..', '..')) === 'dist'
 export const folder = path.resolve(here, '..', '..', 'trees')
 
 /** Returns the tree that the build cached for exactly this text, if there is one. */
-export function parsedBefore(source: SpecFile): Parsed | undefined {
+export function cachedParse(source: SpecFile): Parsed | undefined {
   if (!built) return undefined
   const module = source.module.slice(isLibrary(source) ? libraryModules.length : 0)
   const file = source.file.slice(isLibrary(source) ? libraryFiles.length : 0)
-  let kept: string
+  let cached: string
   try {
-    kept = readFileSync(fileOf(module), 'utf8')
+    cached = readFileSync(fileOf(module), 'utf8')
   } catch {
     return undefined
   }
-  const end = kept.indexOf('\n')
-  return kept.slice(0, end) === hashOf(file, source.text)
-    ? { ...(JSON.parse(kept.slice(end + 1)) as Pick<Parsed, 'tree' | 'bare'>), diagnostics: [] }
+  const end = cached.indexOf('\n')
+  return cached.slice(0, end) === hashOf(file, source.text)
+    ? { ...(JSON.parse(cached.slice(end + 1)) as Pick<Parsed, 'tree' | 'bare'>), diagnostics: [] }
     : undefined
 }
 

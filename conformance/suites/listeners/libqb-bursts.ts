@@ -10,9 +10,9 @@ import type { Burst } from './layout.ts'
 const connections = 32
 const pipeline = 500
 /** Sockets that never finish libqb's handshake, which any local user can open. */
-const mostHalfOpen = 1500
+const maxHalfOpen = 1500
 /** Multicasts are the ring's payload. At its full rate, they cost more memory than this suite allows. */
-const mostMulticastBytes = 4 * 2 ** 20
+const maxMulticastBytes = 4 * 2 ** 20
 const key = 'runtime.members.1.status'
 
 /** None of these changes the configuration or the votes. */
@@ -76,7 +76,7 @@ export async function libqbBurst(burst: Burst, ms: number, r: Random): Promise<n
   for (const end = performance.now() + ms; performance.now() < end; await sleep(burst === 'slow' ? 10 : 1))
     for (const [number, old] of handles.entries()) {
       const service = services[number % services.length] as string
-      if ((burst === 'slow' || burst === 'malformed') && halfOpen.length < mostHalfOpen) openHalf()
+      if ((burst === 'slow' || burst === 'malformed') && halfOpen.length < maxHalfOpen) openHalf()
       const isOpen = old !== 0 && qb.isConnected(old) !== 0
       if (old !== 0 && !isOpen) qb.disconnect(old)
       const handle = isOpen ? old : open(service, number)
@@ -85,7 +85,7 @@ export async function libqbBurst(burst: Burst, ms: number, r: Random): Promise<n
       for (let i = 0; i < (burst === 'pipelined' ? pipeline : 1); i++) {
         const valid = r.pick(requests[service] as readonly Buffer[])
         const isMulticast = service === 'cpg' && valid.readInt32LE(0) === cpg.mcast
-        if (isMulticast && multicast > mostMulticastBytes) continue
+        if (isMulticast && multicast > maxMulticastBytes) continue
         if (isMulticast) multicast += valid.length
         const bytes = burst === 'malformed' ? malformed(valid) : valid
         if (qb.send(handle, bytes, bytes.length) < 0) break

@@ -14,7 +14,7 @@ const resources = 300
 const nodes = [1, 2, 3]
 /** A daemon that fails this suite must not take the machine's memory. */
 const heapLimit = '--max-old-space-size=1024'
-const patienceMs = 90_000
+const timeoutMs = 90_000
 
 /** The peak usage of each daemon. */
 interface Usage {
@@ -25,7 +25,7 @@ interface Usage {
 }
 
 /** A ring of three nodes with 300 resources, a satellite, and two booth members, of which the first owns a ticket. */
-export class Stage {
+export class TestCluster {
   readonly #folder: string
   readonly #namespace: string
   readonly #daemons = new Map<string, Daemon>()
@@ -62,13 +62,13 @@ export class Stage {
     }
     await this.#until('the ticket is granted and the satellite has a parent', async () => {
       await this.#ask('member1', { do: 'ticket-grant', ticket: 'shop', immediate: true }).catch(() => undefined)
-      const { ticket, parents } = await this.situation()
+      const { ticket, parents } = await this.snapshot()
       return ticket.includes('true') && Number(parents) > 0
     })
   }
 
   /** The state that no client's load may change. */
-  async situation(): Promise<Readonly<Record<'rings' | 'ticket' | 'parents', string>>> {
+  async snapshot(): Promise<Readonly<Record<'rings' | 'ticket' | 'parents', string>>> {
     type Status = { ring: string; tickets: { granted: boolean }[]; counters: Record<string, number> }
     const status = (name: string) => this.#ask<Status>(name, { do: 'status' })
     const rings = await Promise.all(nodes.map(async id => (await status(`node${id}`)).ring))
@@ -113,7 +113,7 @@ export class Stage {
   }
 
   async #until(what: string, holds: () => Promise<boolean>): Promise<void> {
-    if (!(await until(() => holds().catch(() => false), patienceMs, 200)))
+    if (!(await until(() => holds().catch(() => false), timeoutMs, 200)))
       throw new Error(`timed out waiting until ${what}`)
   }
 }

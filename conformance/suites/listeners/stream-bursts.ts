@@ -48,11 +48,11 @@ export async function streamBurst(target: Target, burst: Burst, ms: number, r: R
   }
 
   async function client(number: number): Promise<void> {
-    const ways =
+    const connectors =
       burst === 'slow' || burst === 'malformed' ? [target.connect, ...(target.others ?? [])] : [target.connect]
     while (performance.now() < end) {
       const socket = r
-        .pick(ways)()
+        .pick(connectors)()
         .on('error', () => undefined)
       let connected = false
       socket.once('connect', () => (connected = true))

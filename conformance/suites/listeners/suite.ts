@@ -9,11 +9,11 @@ import { addNamespace, missingForNamespaces, namespaceName, removeNamespace } fr
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { bursts, type Listener, listeners } from './layout.ts'
-import { Stage } from './stage.ts'
+import { TestCluster } from './stage.ts'
 
 const suite = 'listeners'
-const mostGrowthMb = 50
-const mostDescriptors = 1000
+const maxGrowthMb = 50
+const maxDescriptors = 1000
 
 interface Run {
   readonly folder: string
@@ -71,25 +71,25 @@ export async function listenersLive(): Promise<SuiteResult> {
 async function play(group: readonly Listener[], run: Run): Promise<readonly Outcome[]> {
   mkdirSync(run.folder, { recursive: true })
   addNamespace(run.namespace)
-  const stage = new Stage(run.folder, run.namespace)
+  const cluster = new TestCluster(run.folder, run.namespace)
   const outcomes: Outcome[] = []
   try {
-    await stage.start()
-    for (const listener of group) outcomes.push(await load(stage, listener, run))
+    await cluster.start()
+    for (const listener of group) outcomes.push(await load(cluster, listener, run))
   } catch (error) {
     outcomes.push({ name: group[outcomes.length] ?? suite, lines: [(error as Error).message], told: 'failed' })
   } finally {
-    await stage.stop()
+    await cluster.stop()
     removeNamespace(run.namespace)
   }
   return outcomes
 }
 
-async function load(stage: Stage, listener: Listener, { folder, namespace, burstMs, seed }: Run): Promise<Outcome> {
+async function load(cluster: TestCluster, listener: Listener, { folder, namespace, burstMs, seed }: Run): Promise<Outcome> {
   const lines: string[] = []
   const told: string[] = []
-  const { growth, descriptors, stop } = stage.watchUsage()
-  let before = await stage.situation()
+  const { growth, descriptors, stop } = cluster.watchUsage()
+  let before = await cluster.snapshot()
   for (const burst of bursts) {
     const program = [
       process.execPath,
@@ -104,7 +104,7 @@ async function load(stage: Stage, listener: Listener, { folder, namespace, burst
     const { stdout } = await promisify(execFile)('ip', ['netns', 'exec', namespace, ...program.map(String)], options)
     // Gives the listener time to notice that its clients are gone.
     await sleep(200)
-    const after = await stage.situation()
+    const after = await cluster.snapshot()
     if (Number(stdout) === 0) lines.push(`${burst}: no request arrived`)
     if (JSON.stringify(after) !== JSON.stringify(before))
       lines.push(`${burst}: ${JSON.stringify(before)} became ${JSON.stringify(after)}`)
@@ -112,7 +112,7 @@ async function load(stage: Stage, listener: Listener, { folder, namespace, burst
     told.push(`${Number(stdout)} ${burst} (${Math.round(Math.max(...growth.values()))} MB)`)
   }
   stop()
-  for (const [name, mb] of growth) if (!(mb < mostGrowthMb)) lines.push(`${name} grew by ${Math.round(mb)} MB`)
-  for (const [name, count] of descriptors) if (count > mostDescriptors) lines.push(`${name} had ${count} open files`)
+  for (const [name, mb] of growth) if (!(mb < maxGrowthMb)) lines.push(`${name} grew by ${Math.round(mb)} MB`)
+  for (const [name, count] of descriptors) if (count > maxDescriptors) lines.push(`${name} had ${count} open files`)
   return { name: listener, lines, told: told.join(', ') }
 }

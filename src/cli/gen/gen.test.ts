@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { loadSpecs, packageRoot } from '../../specs/load.ts'
-import { brought, driftOf } from './gen.ts'
+import { synchronise, driftOf } from './gen.ts'
 import { run as runTla } from './tla.ts'
 
 const { program } = await loadSpecs()
@@ -28,7 +28,7 @@ describe('muster gen', () => {
   })
 
   test('writes everything once, finds what was edited, missing or left over, and keeps handwritten files', () => {
-    expect(brought(folder, files, false)).toBe(0)
+    expect(synchronise(folder, files, false)).toBe(0)
     const text = readFileSync(path.join(folder, 'types.ts'), 'utf8')
     expect(readFileSync(path.join(folder, 'examples/raft.ts'), 'utf8')).toContain('export const Raft')
     writeFileSync(path.join(folder, 'types.ts'), `${text}// a word\n`)
@@ -41,12 +41,12 @@ describe('muster gen', () => {
       { file: 'types.ts', how: 'changed' },
       { file: 'votequorum.md', how: 'missing' },
     ])
-    expect(brought(folder, files, true)).toBe(1)
-    expect(brought(folder, files, false)).toBe(0)
+    expect(synchronise(folder, files, true)).toBe(1)
+    expect(synchronise(folder, files, false)).toBe(0)
     expect(driftOf(folder, files)).toEqual([])
     expect(readFileSync(path.join(folder, 'notes.md'), 'utf8')).toBe('# Notes\n')
     vi.mocked(process.stdout.write).mockClear()
-    expect(brought(folder, files, false)).toBe(0)
+    expect(synchronise(folder, files, false)).toBe(0)
     expect(process.stdout.write).not.toHaveBeenCalled()
   })
 

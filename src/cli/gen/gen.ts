@@ -40,7 +40,7 @@ export async function run(options: GenOptions): Promise<number> {
   const files = generatedFiles(program, own ? conventionsOf(root) : undefined)
   const foreign = own && [...files.keys()].map(file => path.join(out, file)).find(isHandwritten)
   if (foreign) return refuse(`${foreign} was not generated and would be overwritten; move it, or use --out`)
-  return brought(out, files, options.check === true)
+  return synchronise(out, files, options.check === true)
 }
 
 function isHandwritten(file: string): boolean {
@@ -48,7 +48,7 @@ function isHandwritten(file: string): boolean {
 }
 
 /** Makes a folder match the given files, or with `check` only reports the differences. Returns the exit code. */
-export function brought(folder: string, files: ReadonlyMap<string, string>, check: boolean): number {
+export function synchronise(folder: string, files: ReadonlyMap<string, string>, check: boolean): number {
   const drift = driftOf(folder, files)
   if (!check) for (const one of drift) write(folder, one, files.get(one.file))
   const shown = path.relative(process.cwd(), folder) || '.'

@@ -30,8 +30,8 @@ describe('a model in TLA+', () => {
       !('refused' in tlaOf(model, program, machineOf)),
   )
   /** One model of each file. `.ci/run` tries all files. */
-  const sayable = [...new Map(all.map(model => [model.module, model])).values()]
-  test.each(sayable.map(model => [model.name, model] as const))('%s is a whole module', (name, model) => {
+  const exportable = [...new Map(all.map(model => [model.module, model])).values()]
+  test.each(exportable.map(model => [model.name, model] as const))('%s is a whole module', (name, model) => {
     const made = tlaOf(model, program, machineOf)
     if ('refused' in made) throw new Error(made.refused.join())
     expect(made.text).toMatch(new RegExp(`^-+ MODULE ${name} -+\\n`))

@@ -29,7 +29,7 @@ interface MutateOptions {
 }
 
 /** Models larger than this are not run for every mutant. */
-const usualStates = 50_000
+const defaultMaxStates = 50_000
 
 /** The models that check the mutants of one machine, and the limit on states for each. */
 interface Trial {
@@ -50,7 +50,7 @@ const mutantsTask = {
     const program = (await loaded(sources)).program as TProgram
     const models = names.map(name => modelsOf(program).get(name) as TModel)
     const base = await reportsOf(program, models, states)
-    return async (mutant: Mutant) => ({ mutant, ...(await fateOf(mutant, sources, models, base, states)) })
+    return async (mutant: Mutant) => ({ mutant, ...(await checkMutant(mutant, sources, models, base, states)) })
   },
 } satisfies Task<Trial, Mutant, Outcome>
 
@@ -59,7 +59,7 @@ const namedTask: Task<readonly Source[], number, NamedOutcome> = {
   name: 'named mutants',
   prepare: async sources => {
     const all = namedIn((await loaded(sources)).program as TProgram)
-    return async place => namedOutcome(sources, all[place] as TMutant)
+    return async index => namedOutcome(sources, all[index] as TMutant)
   },
 }
 
@@ -79,23 +79,23 @@ async function mutate(names: readonly string[], options: MutateOptions, leader?:
   const machines = machinesOf(program)
   const unknown = [...names].find(name => !machines.has(name))
   if (unknown !== undefined) return refuse(`unknown machine ${unknown}; available: ${[...machines.keys()].join(', ')}`)
-  const strange = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
-  if (strange !== undefined) return refuse(`unknown mutation operator ${strange}; available: ${operators.join(', ')}`)
-  const most = options.maxStates ?? usualStates
+  const unknownOperator = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
+  if (unknownOperator !== undefined) return refuse(`unknown mutation operator ${unknownOperator}; available: ${operators.join(', ')}`)
+  const stateLimit = options.maxStates ?? defaultMaxStates
   const results: Outcome[] = []
   for (const name of names) {
     const machine = machines.get(name)
     const text = specs.sources.find(one => one.file === machine?.file)?.text
-    const models = modelsFor(program, name, options.model, most)
+    const models = modelsFor(program, name, options.model, stateLimit)
     if (!machine || text === undefined) continue
-    if (models.length === 0) return refuse(`no model of ${name} has an \`expect\` of at most ${most} states`)
+    if (models.length === 0) return refuse(`no model of ${name} has an \`expect\` of at most ${stateLimit} states`)
     if (isEnding()) break
     const all = mutantsOf(machine, text, specs.sources).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),
     )
-    const trial = { sources: specs.sources, models: models.map(one => one.name), states: most * 4 }
+    const trial = { sources: specs.sources, models: models.map(one => one.name), states: stateLimit * 4 }
     const mutants = sampled(all, options)
-    results.push(...(await (leader ? leader.farm(mutantsTask, trial, mutants) : inTurn(name, trial, mutants))))
+    results.push(...(await (leader ? leader.farm(mutantsTask, trial, mutants) : runSerially(name, trial, mutants))))
   }
   clearProgress()
   const named = isEnding() ? [] : await namedMutants(program, specs.sources, names, leader)
@@ -107,7 +107,7 @@ async function mutate(names: readonly string[], options: MutateOptions, leader?:
   return named.some(one => !one.caught) ? 1 : isEnding() ? 2 : 0
 }
 
-async function inTurn(machine: string, trial: Trial, mutants: readonly Mutant[]): Promise<Outcome[]> {
+async function runSerially(machine: string, trial: Trial, mutants: readonly Mutant[]): Promise<Outcome[]> {
   const outcomeOf = await mutantsTask.prepare(trial)
   const outcomes: Outcome[] = []
   for (const mutant of mutants) {
@@ -118,7 +118,7 @@ async function inTurn(machine: string, trial: Trial, mutants: readonly Mutant[])
 }
 
 /** Selects the machine's models that have a pinned result, the smallest first. If there are none, it takes those of unknown size. */
-function modelsFor(program: TProgram, machine: string, wanted: readonly string[] | undefined, most: number): TModel[] {
+function modelsFor(program: TProgram, machine: string, wanted: readonly string[] | undefined, stateLimit: number): TModel[] {
   const all = [...modelsOf(program).values()].filter(model =>
     model.groups.some(group => group.stack.machines.some(one => one.name === machine)),
   )
@@ -126,7 +126,7 @@ function modelsFor(program: TProgram, machine: string, wanted: readonly string[]
   const size = (model: TModel) =>
     model.expect.distinct ?? (model.expect.verdict === 'violated' ? 0 : Number.POSITIVE_INFINITY)
   const pinned = all
-    .filter(model => model.expect.verdict !== undefined && size(model) <= most)
+    .filter(model => model.expect.verdict !== undefined && size(model) <= stateLimit)
     .sort((a, b) => size(a) - size(b))
   if (pinned.length > 0) return pinned
   return all.filter(model => !isLibrary(model) && !model.world.running && model.expect.distinct === undefined)
@@ -149,7 +149,7 @@ async function reportsOf(program: TProgram, models: readonly TModel[], states: n
   })
 }
 
-async function fateOf(
+async function checkMutant(
   mutant: Mutant,
   sources: readonly Source[],
   models: readonly TModel[],
@@ -162,27 +162,27 @@ async function fateOf(
   const known = modelsOf(program)
   let [same, decided] = [true, true]
   for (const [i, model] of models.entries()) {
-    const [was] = [base[i]]
-    const [is] = await reportsOf(program, [known.get(model.name) as TModel], states)
-    if (typeof is === 'string' || typeof was === 'string' || !is || !was)
+    const [before] = [base[i]]
+    const [after] = await reportsOf(program, [known.get(model.name) as TModel], states)
+    if (typeof after === 'string' || typeof before === 'string' || !after || !before)
       return { fate: 'killed', by: `${model.name}: refused` }
-    const killer = killedBy(was, is)
+    const killer = killedBy(before, after)
     if (killer !== undefined) return { fate: 'killed', by: `${model.name}: ${killer}` }
-    if (is.verdict === 'incomplete') decided = false
-    if (is.distinct !== was.distinct || is.generated !== was.generated || is.depth !== was.depth) same = false
+    if (after.verdict === 'incomplete') decided = false
+    if (after.distinct !== before.distinct || after.generated !== before.generated || after.depth !== before.depth) same = false
   }
   return { fate: !decided ? 'undecided' : same ? 'looks equivalent' : 'survived' }
 }
 
 /** Returns why a model kills a mutant: a new violation, an expected one that is gone, or a condition that is no longer reached. */
-function killedBy(was: Report, is: Report): string | undefined {
-  const failed = new Set(was.findings.map(one => one.property))
-  const fresh = is.findings.find(one => !failed.has(one.property))
+function killedBy(before: Report, after: Report): string | undefined {
+  const failed = new Set(before.findings.map(one => one.property))
+  const fresh = after.findings.find(one => !failed.has(one.property))
   if (fresh) return fresh.property
-  if (was.verdict === 'violated' && is.verdict !== 'violated' && is.verdict !== 'incomplete')
+  if (before.verdict === 'violated' && after.verdict !== 'violated' && after.verdict !== 'incomplete')
     return `${[...failed].join(', ')} is no longer violated`
   const unseenIn = (report: Report) => [...report.vacuous, ...(report.neverTrue ?? [])]
-  const unseen = unseenIn(is).find(one => !unseenIn(was).includes(one))
+  const unseen = unseenIn(after).find(one => !unseenIn(before).includes(one))
   return unseen === undefined ? undefined : `never reached: ${unseen}`
 }
 
@@ -195,8 +195,8 @@ async function namedMutants(
 ): Promise<NamedOutcome[]> {
   const all = namedIn(program)
   const own = all.filter(one => machines.includes(one.machine.name))
-  const places = own.map(one => all.indexOf(one))
-  return leader ? leader.farm(namedTask, sources, places) : own.map(one => namedOutcome(sources, one))
+  const indices = own.map(one => all.indexOf(one))
+  return leader ? leader.farm(namedTask, sources, indices) : own.map(one => namedOutcome(sources, one))
 }
 
 function namedIn(program: TProgram): TMutant[] {

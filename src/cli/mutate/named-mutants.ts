@@ -8,11 +8,11 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
 import { simulationRun } from '../../simulate/model/runs.ts'
-import { provideWords } from '../../specs/externs/words.ts'
+import { provideExterns } from '../../specs/externs/words.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 
 /** After this many states the search gives way to seeded random walks. A mutant that they miss too has survived. */
-const mostStates = 2_500_000
+const maxStates = 2_500_000
 const walks = { seed: 1, runs: 20_000, depth: 500 }
 const maxRuns = 160
 
@@ -26,18 +26,18 @@ export function violatedBy(
   const machines = machinesOf(program)
   const machineOf = (name: string) => {
     const machine = interpretMachine(machines.get(name) as never, program)
-    provideWords(machine)
+    provideExterns(machine)
     return machine
   }
   return mutant.models.map(({ name }) => {
     const model = modelsOf(program).get(name) as TModel
     const closed = close(model, program, machineOf)
     if (!model.world.running) {
-      const limits = { ...noLimits, states: mostStates }
+      const limits = { ...noLimits, states: maxStates }
       const { findings, limit } = explore(closed, limits, () => undefined, mutant.caught, defaultSearchOptions)
       if (findings.length > 0 || limit === undefined)
         return { model: name, properties: findings.map(one => one.property) }
-      return { model: name, properties: walkedInto(closed) }
+      return { model: name, properties: violatedInWalks(closed) }
     }
     if ([...whyNotRun(closed), ...whyNotChecked(closed)].length > 0) return { model: name, properties: [] }
     return { model: name, properties: violatedInRuns(closed) }
@@ -52,7 +52,7 @@ function violatedInRuns(closed: ClosedModel): readonly string[] {
   return []
 }
 
-function walkedInto(closed: ClosedModel): string[] {
+function violatedInWalks(closed: ClosedModel): string[] {
   const search = simulating(closed, walks, noLimits)
   for (;;) {
     const { done, value } = search.next()

@@ -5,7 +5,7 @@ import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
 /** CONFCHG_CPG_REASON_… of cpg.c, by their names in `spec/totem/types.mu`. */
 const reasons = ['', 'ByJoin', 'ByLeave', 'NodeDown', 'NodeUp', 'ProcDown']
 /** LIBCPG_PARTIAL_…. */
-const places = ['', 'FirstFragment', 'NextFragment', 'LastFragment']
+const fragmentTypes = ['', 'FirstFragment', 'NextFragment', 'LastFragment']
 
 // biome-ignore lint/suspicious/noExplicitAny: a payload of the spec
 type Any = Rec & Record<string, any>
@@ -32,7 +32,7 @@ export function cpgMessage(payload: Any): ServiceMessage {
     case 'GroupMcast':
       return { kind: 'CpgMcast', group, pid, source, data: bytesOfLatin1(payload.body) }
     case 'GroupFragmentOf': {
-      const [msglen, type] = [payload.whole, places.indexOf(payload.place)]
+      const [msglen, type] = [payload.whole, fragmentTypes.indexOf(payload.place)]
       return { kind: 'CpgPartialMcast', group, msglen, pid, type, source, data: bytesOfLatin1(payload.body) }
     }
     default:
@@ -59,10 +59,10 @@ export function cpgPayloads(message: ServiceMessage): Value[] {
         }),
       ]
     case 'CpgMcast':
-      return [rec({ kind: 'GroupMcast', ...spoken(message) })]
+      return [rec({ kind: 'GroupMcast', ...multicastFields(message) })]
     case 'CpgPartialMcast': {
-      const place = places[message.type]
-      const { group, pid, body, size } = spoken(message)
+      const place = fragmentTypes[message.type]
+      const { group, pid, body, size } = multicastFields(message)
       return place ? [rec({ kind: 'GroupFragment', group, pid, place, body, size })] : []
     }
     default:
@@ -70,6 +70,6 @@ export function cpgPayloads(message: ServiceMessage): Value[] {
   }
 }
 
-function spoken({ group, pid, data }: { readonly group: string; readonly pid: number; readonly data: Uint8Array }) {
+function multicastFields({ group, pid, data }: { readonly group: string; readonly pid: number; readonly data: Uint8Array }) {
   return { group, pid, body: latin1(data), size: data.byteLength }
 }

@@ -38,9 +38,9 @@ const allBits = 15
 
 const size = { head: 4, stamp: 16, id: 24, node: 4, entry: 12 } as const
 /** The maximum number of nodes in a ring. */
-const mostNodes = 384
+const maxNodes = 384
 /** Only a forged counter gets this high. The limit keeps sums of counters exact. */
-const mostCounted = 2 ** 48
+const maxCounter = 2 ** 48
 
 /** Encodes a view filter's message as a CPG multicast. Throws `Unsendable` if a number does not fit. */
 export function viewMessage(group: string, message: Rec): CpgMcast {
@@ -101,7 +101,7 @@ function putReport(to: PackedWriter, report: Any): PackedWriter {
     (memory ? bits.memory : 0)
   putStamp(to, report.at).sequence(report.incarnation).u8(standings.indexOf(report.standing)).u8(flags)
   if (view) {
-    putId(to, view.id).u16(within(view.members.size, 0, mostNodes))
+    putId(to, view.id).u16(within(view.members.size, 0, maxNodes))
     for (const [node, incarnation] of view.members as SortedMap<number, number>) to.u32(node).sequence(incarnation)
     putSet(putSet(to, view.joined), view.left)
   }
@@ -117,7 +117,7 @@ function putId(to: PackedWriter, { lineage, generation }: Any): PackedWriter {
   return putStamp(to, lineage).sequence(generation)
 }
 function putSet(to: PackedWriter, nodes: SortedSet<number>): PackedWriter {
-  to.u16(within(nodes.size, 0, mostNodes))
+  to.u16(within(nodes.size, 0, maxNodes))
   for (const node of nodes) to.u32(node)
   return to
 }
@@ -144,7 +144,7 @@ function fieldsOf(kind: (typeof kinds)[number], from: PackedReader): Readonly<Re
     case 'Named':
       return { at: stamp(from), winner: node(from) }
     case 'Leaves':
-      return { incarnation: counted(from) }
+      return { incarnation: counter(from) }
     case 'App':
       return { view: id(from), body: latin1(from.rest()) }
     default:
@@ -154,12 +154,12 @@ function fieldsOf(kind: (typeof kinds)[number], from: PackedReader): Readonly<Re
 
 function report(from: PackedReader): Rec {
   const at = stamp(from)
-  const incarnation = counted(from)
-  const place = from.offset
+  const incarnation = counter(from)
+  const standingAt = from.offset
   const standing = standings[from.u8()]
-  if (standing === undefined) throw new Malformed('another standing', place)
+  if (standing === undefined) throw new Malformed('another standing', standingAt)
   const flags = from.u8()
-  if (flags > allBits) throw new Malformed('other flags', place + 1)
+  if (flags > allBits) throw new Malformed('other flags', standingAt + 1)
   const has = (bit: number) => (flags & bit) !== 0
   return rec({
     ...{ at, incarnation, standing, view: has(bits.view) ? view(from) : null, company: nodes(from) },
@@ -173,7 +173,7 @@ function view(from: PackedReader): Rec {
 
 function members(from: PackedReader): Value {
   const at = from.offset
-  const pairs = list(from, size.entry, () => [node(from), counted(from)] as const)
+  const pairs = list(from, size.entry, () => [node(from), counter(from)] as const)
   ascending(
     pairs.map(([one]) => one),
     at,
@@ -199,7 +199,7 @@ function nodes(from: PackedReader): Value {
 function list<T>(from: PackedReader, each: number, read: () => T): T[] {
   const at = from.offset
   const count = from.u16()
-  if (count > mostNodes) throw new Malformed('too many nodes', at)
+  if (count > maxNodes) throw new Malformed('too many nodes', at)
   return from.list(count, each, read)
 }
 
@@ -209,11 +209,11 @@ function ascending(all: readonly number[], at: number): void {
 
 function stamp(from: PackedReader): Rec {
   const rep = node(from)
-  const seq = counted(from)
+  const seq = counter(from)
   return rec({ ring: rec({ rep, seq }), round: from.u32() })
 }
 function id(from: PackedReader): Rec {
-  return rec({ lineage: stamp(from), generation: counted(from) })
+  return rec({ lineage: stamp(from), generation: counter(from) })
 }
 
 function node(from: PackedReader): number {
@@ -223,9 +223,9 @@ function node(from: PackedReader): number {
   return one
 }
 
-function counted(from: PackedReader): number {
+function counter(from: PackedReader): number {
   const at = from.offset
   const value = from.sequence()
-  if (value > mostCounted) throw new Malformed('count out of range', at)
+  if (value > maxCounter) throw new Malformed('count out of range', at)
   return value
 }

@@ -13,17 +13,17 @@ const carriers: Readonly<Record<string, readonly [module: string, signal: string
 }
 
 /** Provides the extern functions that a machine needs: the codec of its messages, or the replicator's CIB deltas. */
-export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
+export function provideExterns({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
   const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
   if (name === 'Replicator' && cluster) provideCibDeltas(cluster)
   const [module, signal] = carriers[name] ?? []
-  const word: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
-  if (!word) return
+  const messageShape: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
+  if (!messageShape) return
   provideShipped({
-    [`${module}.written`]: (said: Value) => keysFirst(packedText(word, said)),
+    [`${module}.written`]: (message: Value) => keysFirst(packedText(messageShape, message)),
     [`${module}.read`]: (body: string) => {
-      const said = unpackText(word, keysInPlace(body))
-      return new List(said === undefined ? [] : [said])
+      const message = unpackText(messageShape, keysInPlace(body))
+      return new List(message === undefined ? [] : [message])
     },
     [`${module}.sizeOf`]: (body: string) => body.length,
     [`${module}.cut`]: (body: string, from: number, upTo: number) => body.slice(from, upTo),

@@ -2,8 +2,8 @@ import { nearest } from '../../nearest.ts'
 import { readRole } from '../data-types.ts'
 import { mayHold } from '../defects.ts'
 import { type Draft, top } from './draft.ts'
-import type { Place } from './lines.ts'
-import { append, descendants, type Part, pairsAt, part, section, valuesIn } from './parts.ts'
+import type { Position } from './lines.ts'
+import { append, descendants, type DraftElement, pairsAt, element, section, valuesIn } from './parts.ts'
 import { fitToStatus } from './shown.ts'
 import type { Status } from './status.ts'
 
@@ -24,7 +24,7 @@ function some(names: readonly (string | undefined)[]): string {
 }
 
 /** The resources that a constraint names, each with its role or action. */
-function partiesOf({ attributes: a, children }: Part): readonly (readonly [string | undefined, string | undefined])[] {
+function operandsOf({ attributes: a, children }: DraftElement): readonly (readonly [string | undefined, string | undefined])[] {
   return [
     [a.rsc, a['rsc-role'] ?? a.role ?? children[0]?.attributes.role],
     [a['with-rsc'], a['with-rsc-role']],
@@ -40,9 +40,9 @@ function partiesOf({ attributes: a, children }: Part): readonly (readonly [strin
 
 function namedResources(draft: Draft, status: Status): void {
   const tags = new Set(section(draft.others, 'tags').children.map(one => one.attributes.id))
-  const promoted = new Set<Part>()
+  const promoted = new Set<DraftElement>()
   for (const constraint of draft.constraints.values())
-    for (const [id, how = ''] of partiesOf(constraint)) {
+    for (const [id, how = ''] of operandsOf(constraint)) {
       if (id === undefined || tags.has(id)) continue
       const one = draft.resource(id, constraint)
       if (readRole(how) > readRole('Started') || how.endsWith('mote')) promoted.add(one)
@@ -52,7 +52,7 @@ function namedResources(draft: Draft, status: Status): void {
     const one = draft.resource(resource.replace(/:\d+$/, ''), at)
     // A recurring operation that failed must be configured on the resource.
     if (action?.interval && one.name === 'primitive' && !draft.defined.has(one))
-      section(one, 'operations').children = [part('op', at, { name: action.task, interval: `${action.interval}ms` })]
+      section(one, 'operations').children = [element('op', at, { name: action.task, interval: `${action.interval}ms` })]
   }
   for (const one of status.active) if (one.promoted) promoted.add(one.resource)
   for (const [id, one] of [...draft.resources]) {
@@ -62,7 +62,7 @@ function namedResources(draft: Draft, status: Status): void {
   }
 }
 
-function isPromotable(one: Part, draft: Draft): boolean {
+function isPromotable(one: DraftElement, draft: Draft): boolean {
   const parent = draft.parents.get(one)
   return parent
     ? isPromotable(parent, draft)
@@ -72,7 +72,7 @@ function isPromotable(one: Part, draft: Draft): boolean {
 function shapeResources(draft: Draft, status: Status): void {
   const unknown = [...draft.resources.values()].filter(one => !draft.defined.has(one))
   const known = [...draft.defined].map(one => one.attributes.id ?? '')
-  const constrained = new Set([...draft.constraints.values()].flatMap(partiesOf).map(([id]) => id))
+  const constrained = new Set([...draft.constraints.values()].flatMap(operandsOf).map(([id]) => id))
   const names = unknown.map((one, i) => {
     const { id = '' } = one.attributes
     const close = i < 8 && !status.shown.has(one) ? nearest(id, known) : undefined
@@ -92,7 +92,7 @@ function shapeResources(draft: Draft, status: Status): void {
     if ((one.name === 'clone' || one.name === 'group') && draft.membersOf(one).length === 0) {
       if (draft.defined.has(one)) draft.assume(one, 'the text shows a group or clone without a member: one is assumed')
       let name = id.replace(/-(?:clone|master)$/, '')
-      const isFree = (other?: Part) =>
+      const isFree = (other?: DraftElement) =>
         !other || (mayHold.get(one.name)?.includes(other.name) && !draft.parents.has(other))
       while (!isFree(draft.resources.get(name))) name += '-instance'
       draft.adopt(one, draft.resource(name, one), one)
@@ -125,7 +125,7 @@ export function remotesOf(draft: Draft, status: Status): ReadonlySet<string> {
 
 function nodes(draft: Draft, status: Status): void {
   const remotes = remotesOf(draft, status)
-  const add = (name: string | undefined, at: Place) => name && !remotes.has(name) && draft.node(name, at)
+  const add = (name: string | undefined, at: Position) => name && !remotes.has(name) && draft.node(name, at)
   for (const [name, { at }] of status.nodes) add(name, at)
   for (const { node, at } of status.active) add(node, at)
   for (const [name, one] of draft.nodes)
@@ -146,7 +146,7 @@ function nodes(draft: Draft, status: Status): void {
   }
 }
 
-function fencedBy(device: Part): readonly string[] {
+function fencedBy(device: DraftElement): readonly string[] {
   const values = valuesIn(device, 'instance_attributes')
   const mapped = values
     .get('pcmk_host_map')
@@ -157,9 +157,9 @@ function fencedBy(device: Part): readonly string[] {
 
 function fencing(draft: Draft, status: Status): void {
   const properties = valuesIn(section(draft.others, 'crm_config'), 'cluster_property_set')
-  const told = ['stonith-enabled', 'fencing-enabled', 'dc-version'].some(name => properties.has(name))
+  const given = ['stonith-enabled', 'fencing-enabled', 'dc-version'].some(name => properties.has(name))
   if (
-    told ||
+    given ||
     draft.complete.has('properties') ||
     [...draft.resources.values()].some(one => one.attributes.class === 'stonith')
   )
@@ -189,7 +189,7 @@ const device = 'assumed-fencing'
 
 /** Assumes promotion scores where the text has none. Agents set them, and only `crm_mon -A` shows them. */
 function promotion(draft: Draft, status: Status): void {
-  const told = new Set(
+  const given = new Set(
     [
       ...status.attributes.map(one => one.name),
       ...[...draft.nodes.values()].flatMap(one => [...valuesIn(one, 'instance_attributes').keys()]),
@@ -204,7 +204,7 @@ function promotion(draft: Draft, status: Status): void {
       .map(one => one.node)
     const names = members.map(one => `master-${one.attributes.id}`)
     // If no instance is promoted, the agent may be refusing promotion.
-    if (names.some(name => told.has(name)) || (status.shown.has(clone) && promoted.length === 0)) continue
+    if (names.some(name => given.has(name)) || (status.shown.has(clone) && promoted.length === 0)) continue
     for (const name of names)
       for (const node of draft.nodes.keys())
         status.attributes.push({
@@ -222,10 +222,10 @@ function promotion(draft: Draft, status: Status): void {
 }
 
 /** Adds default monitors unless the resource has one. Returns whether it added any. */
-function addMonitors(one: Part, promotable: boolean): boolean {
+function addMonitors(one: DraftElement, promotable: boolean): boolean {
   const operations = section(one, 'operations')
   if (operations.children.some(op => op.attributes.name === 'monitor')) return false
-  append(operations, part('op', one, { name: 'monitor', interval: '60s' }))
-  if (promotable) append(operations, part('op', one, { name: 'monitor', interval: '59s', role: 'Promoted' }))
+  append(operations, element('op', one, { name: 'monitor', interval: '60s' }))
+  if (promotable) append(operations, element('op', one, { name: 'monitor', interval: '59s', role: 'Promoted' }))
   return true
 }

@@ -1,13 +1,13 @@
 import { addLevel, addTag, readCrm } from './crm.ts'
 import type { Draft } from './draft.ts'
-import type { Place } from './lines.ts'
-import { append, nvpair, pairsAt, part, section } from './parts.ts'
+import type { Position } from './lines.ts'
+import { append, nvpair, pairsAt, element, section } from './parts.ts'
 import { constraintCommands, rule } from './pcs-constraints.ts'
-import { type Command, create, marks, resourceCommands } from './pcs-resources.ts'
-import { entry, identifier, NotUnderstood, type Word, Words } from './words.ts'
+import { type Command, create, metaCommand, resourceCommands } from './pcs-resources.ts'
+import { entry, identifier, ParseError, type Word, Words } from './words.ts'
 
 /** Commands that only print, or whose changes do not affect scheduling. */
-const harmless = [
+const readOnlyCommands = [
   /^(?:crm_mon|crm(?: configure)?$|(?:pcs|crm) (?:status|config|host|pcsd|alert|acl|quorum|qdevice|ra|cib)\b)/,
   /^(?:pcs|crm) cluster (?:cib|cib-push|auth|start|enable|disable|status|sync|verify)\b/,
   /^pcs (?:resource(?: op)? defaults|constraint (?:location|order|colocation|ticket)|stonith level|node (?:attribute|utilization)|\w+)(?:$| (?:show|config|list|status|describe|ref|agents|providers|standards)(?: |$))/,
@@ -15,11 +15,11 @@ const harmless = [
 ]
 
 /** Applies a pcs or crm command to the draft. For a read-only command it returns the first words instead. */
-export function readCommand(given: readonly Word[], at: Place, draft: Draft): string | undefined {
+export function readCommand(given: readonly Word[], at: Position, draft: Draft): string | undefined {
   const { rest, flags } = withoutFlags(given)
   const texts = rest.slice(0, 6).map(word => word.text)
   const line = texts.join(' ')
-  if (harmless.some(pattern => pattern.test(line))) return line
+  if (readOnlyCommands.some(pattern => pattern.test(line))) return line
   for (let length = 5; length > 1; length--) {
     const command = entry(
       commands,
@@ -34,7 +34,7 @@ export function readCommand(given: readonly Word[], at: Place, draft: Draft): st
     words.end()
     return undefined
   }
-  throw new NotUnderstood(at, `unsupported command "${texts.slice(0, 3).join(' ').slice(0, 60)}"`)
+  throw new ParseError(at, `unsupported command "${texts.slice(0, 3).join(' ').slice(0, 60)}"`)
 }
 
 function withoutFlags(words: readonly Word[]): { rest: Word[]; flags: Map<string, string> } {
@@ -68,7 +68,7 @@ function defaults(where: string): Command {
       return
     }
     words.need('"create"', 'create')
-    const set = part(
+    const set = element(
       'meta_attributes',
       words.start,
       words.attributes(),
@@ -129,6 +129,6 @@ const commands: Readonly<Record<string, Command>> = {
   },
   'crm configure': readCrm,
   ...below('crm resource', { ban, move, migrate: move, clear, unmove: clear, unmigrate: clear, manage, unmanage }),
-  ...below('crm resource', { stop: disable, start: marks({ 'target-role': 'Started' }) }),
+  ...below('crm resource', { stop: disable, start: metaCommand({ 'target-role': 'Started' }) }),
   ...below('crm node', { standby: standby.standby, online: standby.unstandby, maintenance, ready: unmaintenance }),
 }

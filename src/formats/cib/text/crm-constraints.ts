@@ -1,9 +1,9 @@
-import { type Attributes, append, type Part, part } from './parts.ts'
+import { type Attributes, append, type DraftElement, element } from './parts.ts'
 import { readRule } from './rules.ts'
-import { actions, capitalised, NotUnderstood, roles, scoreOf, scores, type Words } from './words.ts'
+import { actions, capitalised, ParseError, roles, scoreOf, scores, type Words } from './words.ts'
 
 /** The parsers for the constraints of `crm configure`. Each starts after its keyword. */
-export const crmConstraints: Readonly<Record<string, (words: Words) => Part>> = {
+export const crmConstraints: Readonly<Record<string, (words: Words) => DraftElement>> = {
   location,
   colocation,
   collocation: colocation,
@@ -11,13 +11,13 @@ export const crmConstraints: Readonly<Record<string, (words: Words) => Part>> = 
   rsc_ticket: ticket,
 }
 
-function location(words: Words): Part {
+function location(words: Words): DraftElement {
   const id = words.need('a name')
   const pattern = words.take(/^\/.*\/$/)?.slice(1, -1)
   const sets = words.take('{') ? setsOf(words, 'role') : []
   if (sets.length > 0) words.need('"}"', '}')
   const rsc = pattern === undefined && sets.length === 0 ? words.need('a resource') : undefined
-  const one = part('rsc_location', words.start, { id, rsc, 'rsc-pattern': pattern, ...words.attributes() }, sets)
+  const one = element('rsc_location', words.start, { id, rsc, 'rsc-pattern': pattern, ...words.attributes() }, sets)
   if (!words.sees('rule'))
     Object.assign(one.attributes, { score: score(words), node: words.need('a node') }, words.attributes())
   while (words.take('rule')) append(one, crmRule(words))
@@ -25,10 +25,10 @@ function location(words: Words): Part {
 }
 
 /** Parses a rule, starting after the word `rule`. */
-export function crmRule(words: Words): Part {
-  const at = words.place
+export function crmRule(words: Words): DraftElement {
+  const at = words.position
   const given = words.attributes(/^\$?(?:id|id-ref|role)=/)
-  if (given['id-ref'] !== undefined) return part('rule', at, given)
+  if (given['id-ref'] !== undefined) return element('rule', at, given)
   const weight = scoreOf(words.take(/:$/)?.slice(0, -1) ?? 'inf')
   return readRule(words, {
     ...given,
@@ -43,14 +43,14 @@ function score(words: Words): string {
   return scoreOf(words.need('a score such as "inf:"', weights).slice(0, -1))
 }
 
-function colocation(words: Words): Part {
+function colocation(words: Words): DraftElement {
   return between('rsc_colocation', { id: words.need('a name'), score: score(words) }, words, 'role', [
     'rsc',
     'with-rsc',
   ])
 }
 
-function order(words: Words): Part {
+function order(words: Words): DraftElement {
   const id = words.need('a name')
   const kind = capitalised(words.take(/^(?:mandatory|optional|serialize):$/i)?.slice(0, -1))
   words.take(':')
@@ -60,7 +60,7 @@ function order(words: Words): Part {
   ])
 }
 
-function ticket(words: Words): Part {
+function ticket(words: Words): DraftElement {
   return between(
     'rsc_ticket',
     { id: words.need('a name'), ticket: words.need('a ticket', /:$/).slice(0, -1) },
@@ -71,38 +71,38 @@ function ticket(words: Words): Part {
 }
 
 /** Parses a plain constraint if there is exactly one resource for each of `sides`, and otherwise one with resource sets. */
-function between(name: string, head: Attributes, words: Words, suffix: string, sides: readonly string[]): Part {
+function between(name: string, head: Attributes, words: Words, suffix: string, sides: readonly string[]): DraftElement {
   const plain =
     sides.every((_, i) => words.sees(/^(?!_rsc_set_$)[^=()[\]]+$/, i)) && !words.sees(/^[^=]+$/, sides.length)
   if (!plain) {
     const sets = setsOf(words, suffix)
-    return part(name, words.start, { ...head, ...words.attributes() }, sets)
+    return element(name, words.start, { ...head, ...words.attributes() }, sets)
   }
-  const parties = sides.flatMap(side => {
-    const [id, qualifier] = party(words.need('a resource', /./), suffix, words)
+  const operands = sides.flatMap(side => {
+    const [id, qualifier] = operand(words.need('a resource', /./), suffix, words)
     return [
       [side, id],
       [`${side}-${suffix}`, qualifier],
     ]
   })
-  return part(name, words.start, { ...head, ...Object.fromEntries(parties), ...words.attributes() })
+  return element(name, words.start, { ...head, ...Object.fromEntries(operands), ...words.attributes() })
 }
 
 /** `NAME[:ROLE]` or `NAME[:ACTION]` */
-function party(word: string, suffix: string, { start }: Words): readonly [string, string | undefined] {
+function operand(word: string, suffix: string, { start }: Words): readonly [string, string | undefined] {
   const [id = '', qualifier] = word.split(':')
   if (qualifier !== undefined && !(suffix === 'role' ? roles : actions).test(qualifier))
-    throw new NotUnderstood(start, `"${qualifier.slice(0, 60)}" is not a valid ${suffix}`)
+    throw new ParseError(start, `"${qualifier.slice(0, 60)}" is not a valid ${suffix}`)
   return [id, suffix === 'role' ? capitalised(qualifier) : qualifier?.toLowerCase()]
 }
 
 /** A bracket begins a new set, and so does another role or action. */
-function setsOf(words: Words, suffix: string): Part[] {
+function setsOf(words: Words, suffix: string): DraftElement[] {
   const tokens = words
     .all(/^[^=}]+$|^(?:sequential|require-all)=/)
     .flatMap(word => word.match(/[()[\]]|[^()[\]]+/g) ?? [])
-  const sets: Part[] = []
-  let open: Part | undefined
+  const sets: DraftElement[] = []
+  let open: DraftElement | undefined
   let bracket: Attributes = {}
   for (const token of tokens) {
     const [name = '', value] = token.split('=')
@@ -114,12 +114,12 @@ function setsOf(words: Words, suffix: string): Part[] {
       if (open) open.attributes[name] = value
       else bracket = { ...bracket, [name]: value }
     } else if (token !== '_rsc_set_') {
-      const [id, qualifier] = party(token, suffix, words)
+      const [id, qualifier] = operand(token, suffix, words)
       if (!open || open.attributes[suffix] !== qualifier) {
-        open = part('resource_set', words.start, { ...bracket, [suffix]: qualifier })
+        open = element('resource_set', words.start, { ...bracket, [suffix]: qualifier })
         sets.push(open)
       }
-      append(open, part('resource_ref', words.start, { id }))
+      append(open, element('resource_ref', words.start, { id }))
     }
   }
   return sets.length > 0 ? sets : words.fail('resources')

@@ -1,9 +1,9 @@
 import { readXml } from '../xml.ts'
 import { crmConstraints, crmRule } from './crm-constraints.ts'
 import type { Draft } from './draft.ts'
-import type { Place } from './lines.ts'
-import { append, descendants, nvpair, operation, type Part, part, readAgent, section } from './parts.ts'
-import { entry, identifier, NotUnderstood, scoreOf, type Words } from './words.ts'
+import type { Position } from './lines.ts'
+import { append, descendants, nvpair, operation, type DraftElement, element, readAgent, section } from './parts.ts'
+import { entry, identifier, ParseError, scoreOf, type Words } from './words.ts'
 
 type Read = (words: Words, draft: Draft) => void
 
@@ -12,7 +12,7 @@ export function readCrm(words: Words, draft: Draft): void {
   const keyword = words.need('a statement of crm configure')
   const constraint = entry(crmConstraints, keyword)?.(words)
   const read = entry(statements, keyword)
-  if (!constraint && !read) throw new NotUnderstood(words.start, `crm configure ${keyword} is not supported`)
+  if (!constraint && !read) throw new ParseError(words.start, `crm configure ${keyword} is not supported`)
   read?.(words, draft)
   words.end()
   if (constraint) draft.constrain(constraint)
@@ -47,15 +47,15 @@ const statements: Readonly<Record<string, Read>> = {
   verify: changesNothing,
 }
 
-export function addTag(id: string, words: Words, draft: Draft): Part {
-  const references = words.all(identifier).map(one => part('obj_ref', words.start, { id: one }))
-  return append(section(draft.others, 'tags'), part('tag', words.start, { id }, references))
+export function addTag(id: string, words: Words, draft: Draft): DraftElement {
+  const references = words.all(identifier).map(one => element('obj_ref', words.start, { id: one }))
+  return append(section(draft.others, 'tags'), element('tag', words.start, { id }, references))
 }
 
 function node(words: Words, draft: Draft): void {
   const id = words.attributes().id ?? words.take(/:$/)?.slice(0, -1)
   const [uname = '', type] = words.need('the name of a node', /^[\w.-]+(?::\w+)?$/).split(':')
-  const read = part('node', words.start, {
+  const read = element('node', words.start, {
     id,
     uname,
     type: type === 'normal' ? undefined : type,
@@ -75,7 +75,7 @@ function primitive(kind: string, words: Words, draft: Draft): void {
   // The word `params` may be left out.
   draft.set(one, 'instance_attributes', words.pairs())
   for (sets(words, one); words.sees(/^(?:op|operations)$/); sets(words, one)) {
-    const at = words.place
+    const at = words.position
     const operations = section(one, 'operations', at)
     if (words.take(/./) === 'operations') Object.assign(operations.attributes, words.attributes())
     else
@@ -83,7 +83,7 @@ function primitive(kind: string, words: Words, draft: Draft): void {
   }
 }
 
-function collective(kind: string, words: Words, draft: Draft): Part {
+function collective(kind: string, words: Words, draft: Draft): DraftElement {
   const id = words.need('a name')
   const members = [words.need('a resource'), ...words.all(/^(?!meta$|params$|utilization$)[^=]+$/)]
   const one = draft.define(kind, id, words.start, words.attributes(/^description=/))
@@ -102,10 +102,10 @@ function modgroup(words: Words, draft: Draft): void {
   const beside = side && words.need('a member of the group')
   words.end()
   const group = draft.resources.get(id)
-  if (group?.name !== 'group') throw new NotUnderstood(words.start, `the text does not show the group ${id}`)
+  if (group?.name !== 'group') throw new ParseError(words.start, `the text does not show the group ${id}`)
   const needed = adds ? beside : name
   if (needed !== undefined && !draft.membersOf(group).some(one => one.attributes.id === needed))
-    throw new NotUnderstood(words.start, `${needed} is not in ${id}`)
+    throw new ParseError(words.start, `${needed} is not in ${id}`)
   const member = draft.resource(name, words.start)
   if (!adds) {
     draft.release(member, words.start)
@@ -127,7 +127,7 @@ function monitor(words: Words, draft: Draft): void {
   const [id = '', role] = words.need('a resource', /^[\w.-]+(?::\w+)?$/).split(':')
   const [interval = '', timeout] = words.need('an interval', /^\d\w*(?::\d\w*)?$/).split(':')
   const operations = section(draft.resource(id, words.start), 'operations', words.start)
-  append(operations, part('op', words.start, { name: 'monitor', interval, timeout, role }))
+  append(operations, element('op', words.start, { name: 'monitor', interval, timeout, role }))
 }
 
 function promotable(words: Words, draft: Draft): void {
@@ -137,24 +137,24 @@ function promotable(words: Words, draft: Draft): void {
 function bundle(words: Words, draft: Draft): void {
   const one = draft.define('bundle', words.need('a name'), words.start, words.attributes())
   for (; words.more; sets(words, one)) {
-    const at = words.place
+    const at = words.position
     const name = words.need(
       'a part of a bundle',
       /^(?:docker|podman|rkt|network|storage|(?:port|storage)-mapping|primitive)$/,
     )
     if (name === 'primitive') draft.adopt(one, draft.resource(words.need('a resource'), at), at)
-    else addToBundle(one, part(name, at, words.attributes()))
+    else addToBundle(one, element(name, at, words.attributes()))
   }
 }
 
-export function addToBundle(bundle: Part, one: Part): void {
+export function addToBundle(bundle: DraftElement, one: DraftElement): void {
   const holder = entry({ 'port-mapping': 'network', 'storage-mapping': 'storage' }, one.name)
   if (holder) append(section(bundle, holder, one), one)
   else Object.assign(section(bundle, one.name, one).attributes, one.attributes)
 }
 
-function sets(words: Words, holder: Part, keywords = /^(?:params|attributes|meta|utilization)$/): void {
-  for (let at = words.place; words.sees(keywords); at = words.place) {
+function sets(words: Words, holder: DraftElement, keywords = /^(?:params|attributes|meta|utilization)$/): void {
+  for (let at = words.position; words.sees(keywords); at = words.position) {
     const keyword = words.need('', keywords)
     const kind = keyword.endsWith('meta')
       ? 'meta_attributes'
@@ -166,11 +166,11 @@ function sets(words: Words, holder: Part, keywords = /^(?:params|attributes|meta
 }
 
 /** `[$id=ID | ID:] [SCORE:] [rule …] name=value … @reference …` */
-function set(kind: string, words: Words, at: Place): Part {
+function set(kind: string, words: Words, at: Position): DraftElement {
   const given = words.attributes(/^\$id(?:-ref)?=/)
   const id = words.take(/^(?!inf:)[a-z_][^=]*:$/i)?.slice(0, -1)
   const score = words.take(/^[^=]+:$/)?.slice(0, -1)
-  const one = part(kind, at, { id, score: score && scoreOf(score), ...given })
+  const one = element(kind, at, { id, score: score && scoreOf(score), ...given })
   while (words.take('rule')) append(one, crmRule(words))
   while (words.sees(/^[^=\s(]+=|^@/)) {
     for (const pair of words.pairs()) {
@@ -178,7 +178,7 @@ function set(kind: string, words: Words, at: Place): Part {
       Object.assign(append(one, nvpair({ ...pair, name })).attributes, own && { id: own })
     }
     const [reference, name] = words.take(/^@/)?.slice(1).split(':') ?? []
-    if (reference) append(one, part('nvpair', at, { 'id-ref': reference, name }))
+    if (reference) append(one, element('nvpair', at, { 'id-ref': reference, name }))
   }
   return one
 }
@@ -200,29 +200,29 @@ function options(words: Words, draft: Draft, where: string, kind: string): void 
 /** Parses `[TARGET:] DEVICES …`, where each word is a level. Levels without a target apply to all nodes. */
 function topology(words: Words, draft: Draft): void {
   while (words.more) {
-    const at = words.place
+    const at = words.position
     const target = words.take(/:/)?.replace(/:$/, '') ?? 'pattern:.*'
     for (const [i, devices] of words.all(/^[^:]*$/).entries()) addLevel(draft, at, target, String(i + 1), devices)
   }
 }
 
 /** Adds a fencing level. `target` has the syntax of crmsh or pcs. */
-export function addLevel(draft: Draft, at: Place, target: string, index: string, devices: string): void {
+export function addLevel(draft: Draft, at: Position, target: string, index: string, devices: string): void {
   const [, pattern] = /^(?:pattern:|regexp%)(.*)$/.exec(target) ?? []
   const [, name, value] = /^(?:attr:|attrib%)?([^=]+)=(.*)$/.exec(target) ?? []
-  const whom = pattern
+  const appliesTo = pattern
     ? { 'target-pattern': pattern }
     : name
       ? { 'target-attribute': name, 'target-value': value }
       : { target: target.replace(/^node%/, '') }
-  append(section(draft.others, 'fencing-topology'), part('fencing-level', at, { ...whom, index, devices }))
+  append(section(draft.others, 'fencing-topology'), element('fencing-level', at, { ...appliesTo, index, devices }))
 }
 
 /** Reads an element that crmsh prints as XML because its own syntax cannot express it. */
-export function readCrmXml(xml: string, at: Place, draft: Draft): void {
+export function readCrmXml(xml: string, at: Position, draft: Draft): void {
   const { root, diagnostics } = readXml(xml, '')
-  if (!root) throw new NotUnderstood(at, diagnostics[0]?.message ?? 'expected XML')
-  const placed = (one: Part): Part => part(one.name, at, one.attributes, one.children.map(placed))
+  if (!root) throw new ParseError(at, diagnostics[0]?.message ?? 'expected XML')
+  const placed = (one: DraftElement): DraftElement => element(one.name, at, one.attributes, one.children.map(placed))
   const one = placed(root)
   const where = sectionFor(one)
   if (where) append(section(draft.others, where), one)
@@ -230,10 +230,10 @@ export function readCrmXml(xml: string, at: Place, draft: Draft): void {
   else if (one.name === 'node') draft.nodes.set(one.attributes.uname ?? '', one)
   else if (one.name === 'fencing-topology') section(draft.others, one.name).children = one.children
   else if (resources.test(one.name)) defineAll(one, draft)
-  else throw new NotUnderstood(at, `the text does not show where this ${one.name} belongs`)
+  else throw new ParseError(at, `the text does not show where this ${one.name} belongs`)
 }
 
-function sectionFor(one: Part): string | undefined {
+function sectionFor(one: DraftElement): string | undefined {
   if (one.name !== 'meta_attributes')
     return entry({ cluster_property_set: 'crm_config', alert: 'alerts', tag: 'tags' }, one.name)
   const ofOperations = descendants(one).some(
@@ -245,7 +245,7 @@ function sectionFor(one: Part): string | undefined {
 
 const resources = /^(?:primitive|template|group|clone|master|bundle)$/
 
-function defineAll(given: Part, draft: Draft): Part {
+function defineAll(given: DraftElement, draft: Draft): DraftElement {
   const one = draft.define(given.name.replace('master', 'clone'), given.attributes.id ?? '', given, given.attributes)
   for (const child of given.children)
     if (resources.test(child.name)) draft.adopt(one, defineAll(child, draft), given)

@@ -1,85 +1,85 @@
 import { mayHold } from '../defects.ts'
-import type { Place } from './lines.ts'
-import { type Attributes, append, descendants, nvpair, type Part, pairsAt, part, section } from './parts.ts'
-import { NotUnderstood, type Pair } from './words.ts'
+import type { Position } from './lines.ts'
+import { type Attributes, append, descendants, nvpair, type DraftElement, pairsAt, element, section } from './parts.ts'
+import { ParseError, type Pair } from './words.ts'
 
-export const top: Place = { line: 1, column: 1 }
+export const top: Position = { line: 1, column: 1 }
 
 /** The limit on the elements that the statements of one text may visit in total. */
-const mostWork = 20_000_000
+const maxWork = 20_000_000
 
 /** A configuration under construction. Statements come in any order, and may name resources that are defined later or never. */
 export class Draft {
   /** All sections except nodes, resources and constraints. */
-  readonly others = part('configuration', top)
-  readonly nodes = new Map<string, Part>()
-  readonly resources = new Map<string, Part>()
-  readonly constraints = new Map<string, Part>()
-  readonly parents = new Map<Part, Part>()
+  readonly others = element('configuration', top)
+  readonly nodes = new Map<string, DraftElement>()
+  readonly resources = new Map<string, DraftElement>()
+  readonly constraints = new Map<string, DraftElement>()
+  readonly parents = new Map<DraftElement, DraftElement>()
   /** Resources whose configuration the text has; others are only named in it. */
-  readonly defined = new Set<Part>()
+  readonly defined = new Set<DraftElement>()
   /** Primitives created by a pcs command, which adds operations that the text does not show. */
-  readonly created = new Set<Part>()
+  readonly created = new Set<DraftElement>()
   /** The sections that the text lists in full, so that an absent entry does not exist. */
   readonly complete = new Set<'nodes' | 'properties' | 'resources'>()
-  readonly assumptions = new Map<string, Place>()
+  readonly assumptions = new Map<string, Position>()
   /** Resources that only constraints name, each with the defined one that is probably meant. */
-  readonly misspelt = new Map<Part, string>()
+  readonly misspelt = new Map<DraftElement, string>()
   #work = 0
 
-  assume(at: Place, what: string): void {
+  assume(at: Position, what: string): void {
     if (!this.assumptions.has(what)) this.assumptions.set(what, at)
   }
 
-  spend(at: Place, elements: number): void {
+  spend(at: Position, elements: number): void {
     this.#work += elements
-    if (this.#work > mostWork) throw new NotUnderstood(at, 'the text exceeds the limit on nodes, resources or changes')
+    if (this.#work > maxWork) throw new ParseError(at, 'the text exceeds the limit on nodes, resources or changes')
   }
 
-  node(uname: string, at: Place): Part {
-    const node = this.nodes.get(uname) ?? part('node', at, { uname })
+  node(uname: string, at: Position): DraftElement {
+    const node = this.nodes.get(uname) ?? element('node', at, { uname })
     this.nodes.set(uname, node)
     return node
   }
 
   /** Finds or creates a resource. A new one is a primitive without an agent, until a statement gives its kind. */
-  resource(id: string, at: Place, kind?: string): Part {
-    const one = this.resources.get(id) ?? part('primitive', at, { id })
+  resource(id: string, at: Position, kind?: string): DraftElement {
+    const one = this.resources.get(id) ?? element('primitive', at, { id })
     this.resources.set(id, one)
     if (kind === undefined || kind === one.name) return one
     const parent = this.parents.get(one)
     if (one.name !== 'primitive' || this.defined.has(one) || (parent && !mayHold.get(parent.name)?.includes(kind)))
-      throw new NotUnderstood(at, `${id} cannot be a ${kind}: see line ${one.line}`)
+      throw new ParseError(at, `${id} cannot be a ${kind}: see line ${one.line}`)
     return Object.assign(one, { name: kind, attributes: { id } })
   }
 
   /** Defines a resource. A later definition replaces an earlier one, as when a listing follows the commands that made it. */
-  define(kind: string, id: string, at: Place, attributes: Attributes = {}): Part {
+  define(kind: string, id: string, at: Position, attributes: Attributes = {}): DraftElement {
     const one = this.resource(id, at, kind)
     this.spend(at, one.children.length)
     this.defined.add(one)
     this.created.delete(one)
-    return Object.assign(one, part(kind, at, { ...attributes, id }, this.membersOf(one)))
+    return Object.assign(one, element(kind, at, { ...attributes, id }, this.membersOf(one)))
   }
 
-  membersOf(one: Part): Part[] {
+  membersOf(one: DraftElement): DraftElement[] {
     return one.children.filter(child => this.parents.has(child))
   }
 
-  primitivesOf(one: Part): Part[] {
+  primitivesOf(one: DraftElement): DraftElement[] {
     return one.name === 'primitive' ? [one] : this.membersOf(one).flatMap(member => this.primitivesOf(member))
   }
 
   /** Moves a resource to the end of a parent's members. */
-  adopt(parent: Part, member: Part, at: Place): void {
+  adopt(parent: DraftElement, member: DraftElement, at: Position): void {
     const full = parent.name !== 'group' && this.membersOf(parent).some(other => other !== member)
     if (full || !mayHold.get(parent.name)?.includes(member.name))
-      throw new NotUnderstood(at, `${member.attributes.id} cannot be in ${parent.attributes.id}`)
+      throw new ParseError(at, `${member.attributes.id} cannot be in ${parent.attributes.id}`)
     this.release(member, at)
     this.parents.set(append(parent, member), parent)
   }
 
-  release(member: Part, at: Place): void {
+  release(member: DraftElement, at: Position): void {
     const parent = this.parents.get(member)
     if (!parent) return
     this.spend(at, parent.children.length)
@@ -88,7 +88,7 @@ export class Draft {
   }
 
   /** Removes a resource with its members, its constraints, and a parent that becomes empty. */
-  remove(one: Part, at: Place): void {
+  remove(one: DraftElement, at: Position): void {
     const parent = this.parents.get(one)
     const gone = new Set(
       descendants(one)
@@ -109,7 +109,7 @@ export class Draft {
   }
 
   /** Changes the first set of this kind, as the tools do. An empty value deletes the name. */
-  set(holder: Part, kind: string, pairs: readonly Pair[]): void {
+  set(holder: DraftElement, kind: string, pairs: readonly Pair[]): void {
     for (const pair of pairs) {
       const set = section(holder, kind, pair)
       this.spend(pair, holder.children.length + set.children.length)
@@ -118,7 +118,7 @@ export class Draft {
     }
   }
 
-  setMeta(resource: Part, at: Place, values: Readonly<Record<string, string>>): void {
+  setMeta(resource: DraftElement, at: Position, values: Readonly<Record<string, string>>): void {
     this.set(resource, 'meta_attributes', pairsAt(at, values))
   }
 
@@ -127,8 +127,8 @@ export class Draft {
   }
 
   /** Adds a constraint. One without an id gets the id that pcs would give it. A repeated constraint is stored once. */
-  constrain(one: Part): Part {
-    const wanted = one.attributes.id ?? usualId(one)
+  constrain(one: DraftElement): DraftElement {
+    const wanted = one.attributes.id ?? defaultId(one)
     let id = wanted
     for (let n = 1; one.attributes.id === undefined && differs(this.constraints.get(id), one); n++) {
       this.spend(one, 20)
@@ -139,20 +139,20 @@ export class Draft {
     return one
   }
 
-  unconstrain(at: Place, which: (constraint: Part) => boolean): void {
+  unconstrain(at: Position, which: (constraint: DraftElement) => boolean): void {
     this.spend(at, this.constraints.size)
     for (const [id, one] of this.constraints) if (which(one)) this.constraints.delete(id)
   }
 }
 
-function usualId({ name, attributes: a }: Part): string {
+function defaultId({ name, attributes: a }: DraftElement): string {
   const strength = name === 'rsc_order' ? (a.kind ?? a.score ?? 'Mandatory').replace('Mandatory', 'mandatory') : a.score
   const words = [name.slice('rsc_'.length), a.ticket, a.rsc ?? a.first, a.node ?? a['with-rsc'] ?? a.then, strength]
   return words.filter(word => word !== undefined).join('-')
 }
 
-function differs(known: Part | undefined, one: Part): boolean {
-  const meaning = ({ attributes }: Part) =>
+function differs(known: DraftElement | undefined, one: DraftElement): boolean {
+  const meaning = ({ attributes }: DraftElement) =>
     Object.entries(attributes)
       .filter(([name, value]) => name !== 'id' && value !== 'Started' && value !== 'Mandatory')
       .sort()

@@ -3,19 +3,19 @@ import { digestOf } from '../digest.ts'
 import { within } from '../xml.ts'
 import { remotesOf } from './assume.ts'
 import { type Draft, top } from './draft.ts'
-import type { Place } from './lines.ts'
-import { type Attributes, nvpair, type Part, pairsAt, part, valuesIn } from './parts.ts'
+import type { Position } from './lines.ts'
+import { type Attributes, nvpair, type DraftElement, pairsAt, element, valuesIn } from './parts.ts'
 import type { Active, Failure, Status } from './status.ts'
 
 /** The state of one primitive on one node. */
-interface Known {
-  readonly primitive: Part
+interface ResourceState {
+  readonly primitive: DraftElement
   active?: Active
   readonly failures: Failure[]
 }
 
 /** Builds a CIB status section for which Pacemaker would print this status. */
-export function statusSection(draft: Draft, status: Status): Part {
+export function statusSection(draft: Draft, status: Status): DraftElement {
   const remotes = remotesOf(draft, status)
   const names = new Set([...draft.nodes.keys(), ...status.nodes.keys()])
   const shown = [...new Set([...status.shown].flatMap(one => draft.primitivesOf(one)))]
@@ -26,7 +26,7 @@ export function statusSection(draft: Draft, status: Status): Part {
       100 * (20 + shown.length) + status.active.length + status.failures.length + status.attributes.length,
     )
     const id = draft.nodes.get(uname)?.attributes.id ?? uname
-    const known = [...knownOn(uname, /offline|remote|guest/.test(state) ? [] : shown, draft, status)]
+    const known = [...statesOn(uname, /offline|remote|guest/.test(state) ? [] : shown, draft, status)]
     const values = [
       ...status.attributes
         .filter(one => one.node === uname)
@@ -37,19 +37,19 @@ export function statusSection(draft: Draft, status: Status): Part {
       ...known.flatMap(([name, one]) => failCount(name, one)),
     ]
     const histories = known.map(([name, one]) => history(name, one, draft))
-    return part(
+    return element(
       'node_state',
       at,
       { id, uname, ...(remotes.has(uname) ? { remote_node: 'true' } : membership(state)) },
       [
-        part('transient_attributes', at, { id }, [
-          part('instance_attributes', at, { id: `status-${id}` }, values.map(nvpair)),
+        element('transient_attributes', at, { id }, [
+          element('instance_attributes', at, { id: `status-${id}` }, values.map(nvpair)),
         ]),
-        part('lrm', at, { id }, [part('lrm_resources', at, {}, histories)]),
+        element('lrm', at, { id }, [element('lrm_resources', at, {}, histories)]),
       ],
     )
   })
-  return part('status', status.at ?? top, {}, [...states, part('tickets', top, {}, status.tickets)])
+  return element('status', status.at ?? top, {}, [...states, element('tickets', top, {}, status.tickets)])
 }
 
 function membership(state: string): Attributes {
@@ -58,9 +58,9 @@ function membership(state: string): Attributes {
   return { in_ccm: 'false', crmd: 'offline', join: 'down', expected: state.includes('unclean') ? 'member' : 'down' }
 }
 
-function knownOn(node: string, probed: readonly Part[], draft: Draft, status: Status): ReadonlyMap<string, Known> {
-  const all = new Map<string, Known>()
-  const of = (primitive: Part, instance = '') => {
+function statesOn(node: string, probed: readonly DraftElement[], draft: Draft, status: Status): ReadonlyMap<string, ResourceState> {
+  const all = new Map<string, ResourceState>()
+  const of = (primitive: DraftElement, instance = '') => {
     const name = `${primitive.attributes.id}${isUnique(primitive, draft) ? instance || ':0' : ''}`
     const known = all.get(name) ?? { primitive, failures: [] }
     all.set(name, known)
@@ -93,11 +93,11 @@ function bans({ action }: Failure): boolean {
   return action !== undefined && (['start', 'stop'].includes(action.task) || (action.code >= 2 && action.code <= 6))
 }
 
-function connectionOf(meta: ReadonlyMap<string, string>, at: Place): Part {
-  const parameters = ['addr', 'port'].map(name => part('nvpair', at, { name, value: meta.get(`remote-${name}`) }))
+function connectionOf(meta: ReadonlyMap<string, string>, at: Position): DraftElement {
+  const parameters = ['addr', 'port'].map(name => element('nvpair', at, { name, value: meta.get(`remote-${name}`) }))
   const agent = { class: 'ocf', provider: 'pacemaker', type: 'remote' }
-  return part('primitive', at, { id: meta.get('remote-node'), ...agent }, [
-    part('instance_attributes', at, {}, parameters),
+  return element('primitive', at, { id: meta.get('remote-node'), ...agent }, [
+    element('instance_attributes', at, {}, parameters),
   ])
 }
 
@@ -107,7 +107,7 @@ function withoutNumber(attribute: string, draft: Draft): string {
   return one && !isUnique(one, draft) ? `master-${one.attributes.id}` : attribute
 }
 
-function isUnique(one: Part, draft: Draft): boolean {
+function isUnique(one: DraftElement, draft: Draft): boolean {
   const parent = draft.parents.get(one)
   return parent
     ? isUnique(parent, draft)
@@ -115,7 +115,7 @@ function isUnique(one: Part, draft: Draft): boolean {
 }
 
 /** A failed start or stop counts as INFINITY, and a failed probe not at all. */
-function failCount(name: string, { failures }: Known) {
+function failCount(name: string, { failures }: ResourceState) {
   const [first] = failures
   const { task = 'monitor', interval = 0 } = failures.find(one => one.action)?.action ?? {}
   const usual = task === 'start' || task === 'stop' ? 'INFINITY' : task === 'monitor' && interval === 0 ? '0' : '1'
@@ -126,7 +126,7 @@ function failCount(name: string, { failures }: Known) {
 
 const notRunning = 7
 
-function history(id: string, { primitive, active, failures }: Known, draft: Draft): Part {
+function history(id: string, { primitive, active, failures }: ResourceState, draft: Draft): DraftElement {
   const template = draft.resources.get(primitive.attributes.template ?? '')
   const { class: standard, provider, type } = (template ?? primitive).attributes
   const parameters = [...valuesIn(template, 'instance_attributes'), ...parametersOf(primitive, draft)]
@@ -136,12 +136,12 @@ function history(id: string, { primitive, active, failures }: Known, draft: Draf
   )
   const recurring = { task: 'monitor', interval: intervalOf(monitor) }
   draft.spend(primitive, parameters.length + operations.length)
-  const record = (name: string, at: Place, call: number, { task, interval, code }: NonNullable<Failure['action']>) => {
+  const record = (name: string, at: Position, call: number, { task, interval, code }: NonNullable<Failure['action']>) => {
     const op = operations.find(one => one.attributes.name === task && intervalOf(one) === interval)
     const timeout = interval > 0 ? [['CRM_meta_timeout', timeoutOf(op, draft)] as const] : []
     const digest = digestOf(new Map([...valuesIn(op, 'instance_attributes'), ...parameters, ...timeout]))
     const key = `${call}:0:${task === 'monitor' && interval === 0 ? notRunning : 0}:00000000-0000-0000-0000-000000000000`
-    return part('lrm_rsc_op', at, {
+    return element('lrm_rsc_op', at, {
       id: `${id}_${name}_0`,
       operation_key: `${id}_${task}_${interval}`,
       operation: task,
@@ -165,21 +165,21 @@ function history(id: string, { primitive, active, failures }: Known, draft: Draf
     code: task === 'monitor' ? notRunning : 0,
   })
   const records = failed ? [last, record('last_failure', failure?.at ?? at, 2, failed)] : [last]
-  return part('lrm_resource', at, { id, class: standard, provider, type }, records)
+  return element('lrm_resource', at, { id, class: standard, provider, type }, records)
 }
 
-function intervalOf(op: Part | undefined): number {
+function intervalOf(op: DraftElement | undefined): number {
   return readMs(op?.attributes.interval ?? '') ?? 0
 }
 
 /** The timeout of a recurring action is part of its digest. With a wrong digest, the scheduler would clear the failure. */
-function timeoutOf(op: Part | undefined, draft: Draft): string {
+function timeoutOf(op: DraftElement | undefined, draft: Draft): string {
   const given =
     op?.attributes.timeout ?? valuesIn(within(draft.others, 'op_defaults'), 'meta_attributes').get('timeout')
   return String(readMs(given ?? '') ?? 20_000)
 }
 
-function parametersOf(one: Part | undefined, draft: Draft): (readonly [string, string])[] {
+function parametersOf(one: DraftElement | undefined, draft: Draft): (readonly [string, string])[] {
   if (!one) return []
   draft.spend(one, one.children.length)
   return [...parametersOf(draft.parents.get(one), draft), ...valuesIn(one, 'instance_attributes')]

@@ -1,13 +1,13 @@
 import { withoutEscapes } from '../../ansi.ts'
 
 /** Line and column count from 1. */
-export interface Place {
+export interface Position {
   readonly line: number
   readonly column: number
 }
 
 /** A command, or a line of a listing, together with its continuation lines. */
-export interface Statement extends Place {
+export interface Statement extends Position {
   text: string
   readonly indent: number
   /** The number of double quotes in `text`. */
@@ -15,10 +15,10 @@ export interface Statement extends Place {
   /** Whether it follows a shell prompt. */
   readonly prompted: boolean
   /** Where each of its lines begins in `text`, and in the file. */
-  readonly pieces: (Place & { readonly offset: number })[]
+  readonly pieces: (Position & { readonly offset: number })[]
 }
 
-interface Line extends Place {
+interface Line extends Position {
   readonly text: string
   readonly indent: number
   readonly prompt: string
@@ -41,14 +41,14 @@ export function statementsOf(text: string): readonly Statement[] {
     const last = statements.at(-1)
     const own = line.text.replace(/\\$/, '')
     const quotes = own.split(/(?<!\\)"/).length - 1
-    const place = { line: line.line, column: line.column }
-    if (last && before && goesOn(last, before, line, seen)) {
-      last.pieces.push({ ...place, offset: last.text.length + 1 })
+    const position = { line: line.line, column: line.column }
+    if (last && before && isContinuation(last, before, line, seen)) {
+      last.pieces.push({ ...position, offset: last.text.length + 1 })
       last.text += ` ${own}`
       last.quotes += quotes
     } else if (!isComment(line)) {
-      const pieces = [{ ...place, offset: 0 }]
-      statements.push({ ...place, text: own, quotes, indent: line.indent, prompted: line.prompt !== '', pieces })
+      const pieces = [{ ...position, offset: 0 }]
+      statements.push({ ...position, text: own, quotes, indent: line.indent, prompted: line.prompt !== '', pieces })
     }
     before = statements.at(-1)?.pieces.at(-1)?.line === line.line ? line : undefined
     for (const word of own.split(/[\s:]/)) seen.add(word)
@@ -92,16 +92,16 @@ function lineOf(raw: string, at: number): Line {
   return { text: plain.slice(from), indent, prompt, line: at + 1, column: from + 1 }
 }
 
-const mostPieces = 500
+const maxPieces = 500
 const pair = /^"?[\w$#.:-]+"?=/
-const joints =
+const continuationKeywords =
   /^(?:op|op_params|op_meta|meta|params|operations|attributes|utilization|rule|and|or|then|with|set|setoptions|promotable|(?:storage|port)-mapping|--[a-z][\w-]*)(?:\s|$)/
 const dangling =
   /(?:\s(?:then|with|set|setoptions|op|meta|params|Started|FAILED|-?inf:|Mandatory:|Optional:|pcs|--group)|\sthen (?:start|stop|promote|demote)|\swith (?:[Mm]aster|[Pp]romoted)|\(\w+:[^\s()]+\):|,)$/
 
-function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySet<string>): boolean {
+function isContinuation(statement: Statement, before: Line, line: Line, seen: ReadonlySet<string>): boolean {
   const { text } = line
-  if (text === '' || line.prompt !== '' || tool.test(text) || statement.pieces.length >= mostPieces) return false
+  if (text === '' || line.prompt !== '' || tool.test(text) || statement.pieces.length >= maxPieces) return false
   if (before.text.endsWith('\\')) return true
   const head = statement.text.slice(0, 200)
   if (/^(?:primitive \S+ \S+:|node \S+:) ?\S/.test(text)) return false
@@ -113,7 +113,7 @@ function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySe
     return true
   if (head.startsWith('Expression: date') && /^(?:[-+]?\d\d|to )/.test(text)) return true
   if (/^(?:then|with|setoptions)\s/.test(text)) return true
-  if (isCommand && (joints.test(text) || /^(?:clone|master)(?:$| \S+=| meta)/.test(text))) return true
+  if (isCommand && (continuationKeywords.test(text) || /^(?:clone|master)(?:$| \S+=| meta)/.test(text))) return true
   if (line.indent > 0 || crmKeyword.test(text) || isComment(line)) return false
   const words = text.split(/\s+/)
   // A mail program breaks a line only where the next word does not fit.
@@ -121,7 +121,7 @@ function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySe
   if (dangling.test(before.text.slice(-200))) return !/^[A-Z][a-z]+:/.test(text)
   const belongs = (word: string) =>
     /=|^[-+]?(?:inf|INFINITY|\d+):?$|^[\\()[\]]$|^(?:ocf|lsb|systemd|stonith):/.test(word) ||
-    joints.test(word) ||
+    continuationKeywords.test(word) ||
     seen.has(word.replace(/(?:-clone|-master)?(?::.*)?$/, '')) ||
     seen.has(word.split(':')[0] ?? '')
   return isCommand && words.every(belongs)

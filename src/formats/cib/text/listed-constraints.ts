@@ -1,9 +1,9 @@
 import type { Draft } from './draft.ts'
 import type { Statement } from './lines.ts'
 import type { Labelled } from './listed-resources.ts'
-import { type Attributes, append, type Part, part } from './parts.ts'
+import { type Attributes, append, type DraftElement, element } from './parts.ts'
 import { colocation, order, ticket, withSets } from './pcs-constraints.ts'
-import { NotUnderstood, roles, type Words, wordsAt } from './words.ts'
+import { ParseError, roles, type Words, wordsAt } from './words.ts'
 
 /** Returns the words after a line's label, with `(score:50)` and the like rewritten as `score=50`. */
 export function optionWords({ at, label }: Pick<Labelled, 'at' | 'label'>, text = at.text): Words {
@@ -26,7 +26,7 @@ export function kindOfListed({ text }: Statement): string | undefined {
 /** Reads the lines below one heading of `pcs constraint`. `read` returns false for any other line. */
 export class ListedConstraints {
   /** The constraint that was begun last. */
-  last: Part | undefined
+  last: DraftElement | undefined
   readonly kind: string
   readonly #draft: Draft
   #subject: Attributes | undefined
@@ -45,28 +45,28 @@ export class ListedConstraints {
     if (label === 'Resource') this.#subject = { rsc: words.need('a resource') }
     else if (label === 'Resource pattern') this.#subject = { 'rsc-pattern': words.need('a pattern', /./) }
     else if (/^(?:Enabled on|Disabled on|Node)$/.test(label) && words.more) this.#onNode(at, label, words)
-    else if (label === 'Constraint') this.#add(part(this.kind, at, { ...this.#whom(at), ...head() }))
-    else if (label === 'Set Constraint') this.#add(part(this.kind, at, head()))
-    else if (label === 'Resource Set' && this.last) append(this.last, part('resource_set', at, head()))
+    else if (label === 'Constraint') this.#add(element(this.kind, at, { ...this.#appliesTo(at), ...head() }))
+    else if (label === 'Set Constraint') this.#add(element(this.kind, at, head()))
+    else if (label === 'Resource Set' && this.last) append(this.last, element('resource_set', at, head()))
     else if (label === 'Resources' && set) this.#members(set, words)
     else return /^(?:Enabled on|Disabled on|Resource Sets|Rules)$/.test(label)
     words.end()
     return true
   }
 
-  #whom(at: Statement): Attributes {
-    if (!this.#subject) throw new NotUnderstood(at, 'expected a "Resource:" line before this one')
+  #appliesTo(at: Statement): Attributes {
+    if (!this.#subject) throw new ParseError(at, 'expected a "Resource:" line before this one')
     return this.#subject
   }
 
   #onNode(at: Statement, label: string, words: Words): void {
     const score = label === 'Disabled on' ? '-INFINITY' : 'INFINITY'
-    this.#add(part(this.kind, at, { ...this.#whom(at), node: words.need('a node'), score, ...words.attributes() }))
+    this.#add(element(this.kind, at, { ...this.#appliesTo(at), node: words.need('a node'), score, ...words.attributes() }))
   }
 
-  #members(set: Part, words: Words): void {
+  #members(set: DraftElement, words: Words): void {
     const ids = words.all(/^[^=]+$/).map(word => word.replace(/,$/, ''))
-    set.children = ids.map(id => part('resource_ref', words.start, { id }))
+    set.children = ids.map(id => element('resource_ref', words.start, { id }))
     Object.assign(set.attributes, words.attributes())
     if (ids.length > 1 && ids.join() === ids.toSorted().join())
       this.#draft.assume(
@@ -88,7 +88,7 @@ export class ListedConstraints {
     return true
   }
 
-  #add(one: Part): void {
+  #add(one: DraftElement): void {
     const { attributes: a } = one
     // Without --full, pcs prints no ids. Only its move and ban commands make such a constraint.
     if (
@@ -110,10 +110,10 @@ export class ListedConstraints {
 }
 
 /** `[ROLE] 'A' prefers node 'N' with score S`; without a node, rules follow. */
-function location(words: Words, hasRole: boolean): Part {
+function location(words: Words, hasRole: boolean): DraftElement {
   const role = hasRole ? words.need('a role', roles) : undefined
   const isPattern = words.sees('pattern', 1) && words.all(/^(?:resource|pattern)$/).length > 0
-  const one = part('rsc_location', words.start, {
+  const one = element('rsc_location', words.start, {
     role,
     [isPattern ? 'rsc-pattern' : 'rsc']: words.need('a resource', /./),
   })

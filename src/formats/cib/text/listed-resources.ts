@@ -2,7 +2,7 @@ import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
 import type { Statement } from './lines.ts'
 import type { Nesting } from './nesting.ts'
-import { append, nvpair, operation, type Part, part, section } from './parts.ts'
+import { append, nvpair, operation, type DraftElement, element, section } from './parts.ts'
 import { entry, type Words, wordsAt } from './words.ts'
 
 /** A line of a listing: the label before its colon, and the words after it. */
@@ -27,7 +27,7 @@ export function beginsResource({ label, words }: Labelled): boolean {
 }
 
 /** Reads a line of `pcs resource config`. Returns the element that it describes, or `undefined` for any other line. */
-export function listedResource(line: Labelled, nesting: Nesting, draft: Draft): Part | undefined {
+export function listedResource(line: Labelled, nesting: Nesting, draft: Draft): DraftElement | undefined {
   const { at, label, words } = line
   if (beginsResource(line)) return begin(line, nesting, draft)
   const one = nesting.around(at)
@@ -38,14 +38,14 @@ export function listedResource(line: Labelled, nesting: Nesting, draft: Draft): 
   if (label === 'Description') one.attributes.description = words.all(/^/).join(' ')
   else if (/^(?:Docker|Podman|Rkt|Network|(?:Port|Storage) Mapping)$/.test(label))
     while (words.sees(/^[^=\s(]+=/))
-      addToBundle(one, part(label.toLowerCase().replace(' ', '-'), at, { ...words.attributes(), id: idBehind(words) }))
+      addToBundle(one, element(label.toLowerCase().replace(' ', '-'), at, { ...words.attributes(), id: trailingId(words) }))
   else if (label === 'Operations' || (label === '' && /^[a-z][\w-]*(?:: +\S+|:)? +[\w-]+=/.test(at.text)))
     operations(one, words)
   else return undefined
   return one
 }
 
-function begin({ at, label, words }: Labelled, nesting: Nesting, draft: Draft): Part {
+function begin({ at, label, words }: Labelled, nesting: Nesting, draft: Draft): DraftElement {
   const id = words.need('a name')
   const agent = wordsAt(at, words.all(/=/).join(' ').replace(/[()]/g, '')).attributes()
   const one = draft.define(entry(collectives, label) ?? 'primitive', id, at, agent)
@@ -56,24 +56,24 @@ function begin({ at, label, words }: Labelled, nesting: Nesting, draft: Draft): 
 }
 
 /** Since pcs 0.11 the first line has the id and the score of a set, and the values follow. */
-export function listedSet(kind: string, { at, words }: Labelled): Part {
+export function listedSet(kind: string, { at, words }: Labelled): DraftElement {
   const id = words.take(/^[^=]+$/)
-  const own = id !== undefined && words.place.line === at.line ? words.attributes(/^score=/) : {}
-  return part(kind, at, { id, ...own }, words.pairs().map(nvpair))
+  const own = id !== undefined && words.position.line === at.line ? words.attributes(/^score=/) : {}
+  return element(kind, at, { id, ...own }, words.pairs().map(nvpair))
 }
 
 /** `monitor interval=10s (ID)`, or since pcs 0.11 `monitor: ID interval=10s`. */
-function operations(one: Part, words: Words): void {
+function operations(one: DraftElement, words: Words): void {
   while (words.more) {
-    const at = words.place
+    const at = words.position
     const name = words.need('an operation', /^[\w-]+:?$/)
     const before = name.endsWith(':') ? words.take(/^[^=]+$/) : undefined
     const op = append(section(one, 'operations', at), operation(name.replace(':', ''), at, words.pairs()))
-    const id = before ?? idBehind(words)
+    const id = before ?? trailingId(words)
     if (id !== undefined) op.attributes.id = id
   }
 }
 
-function idBehind(words: Words): string | undefined {
+function trailingId(words: Words): string | undefined {
   return words.take(/^\(.+\)$/)?.slice(1, -1)
 }

@@ -4,7 +4,7 @@ import type { Statement } from './lines.ts'
 import { kindOfListed, ListedConstraints, optionWords } from './listed-constraints.ts'
 import { beginsResource, type Labelled, listedResource, listedSet } from './listed-resources.ts'
 import { Nesting } from './nesting.ts'
-import { append, type Part, pairsAt, part, section } from './parts.ts'
+import { append, type DraftElement, pairsAt, element, section } from './parts.ts'
 import { readExpression } from './rules.ts'
 import { entry, identifier, type Pair, Words, wordsOf } from './words.ts'
 
@@ -19,7 +19,7 @@ type Topic =
   | 'utilization'
   | 'tags'
   | 'addresses'
-  | 'aside'
+  | 'ignored'
 
 /** The topic below each heading. Ignored topics do not affect scheduling. */
 const headings: Readonly<Record<string, Topic>> = {
@@ -34,12 +34,12 @@ const headings: Readonly<Record<string, Topic>> = {
   'Node Attributes': 'attributes',
   'Node Utilization': 'utilization',
   Tags: 'tags',
-  Alerts: 'aside',
-  Quorum: 'aside',
+  Alerts: 'ignored',
+  Quorum: 'ignored',
 }
 
 /** Commands whose output has no heading. */
-const askedBy: readonly (readonly [RegExp, Topic])[] = [
+const headinglessCommands: readonly (readonly [RegExp, Topic])[] = [
   [/^pcs resource defaults/, 'rsc_defaults'],
   [/^pcs resource op defaults/, 'op_defaults'],
   [/^pcs tag/, 'tags'],
@@ -55,8 +55,8 @@ export class Listing {
   /** The indent of the heading, or of the tag. */
   #indent = 0
   /** The set of values, or the tag, that was begun last. */
-  #last: Part | undefined
-  #rules: { readonly rule: Part; readonly indent: number }[] = []
+  #last: DraftElement | undefined
+  #rules: { readonly rule: DraftElement; readonly indent: number }[] = []
   #target = ''
 
   constructor(draft: Draft) {
@@ -66,7 +66,7 @@ export class Listing {
 
   /** Announces that the output of this command follows. */
   expect(command: string): void {
-    this.#begin(askedBy.find(([pattern]) => pattern.test(command))?.[1])
+    this.#begin(headinglessCommands.find(([pattern]) => pattern.test(command))?.[1])
   }
 
   /** Returns whether the line belongs to a listing. */
@@ -102,8 +102,8 @@ export class Listing {
       if (topic === 'properties') this.#draft.complete.add(topic)
       return true
     }
-    const told = kindOfListed(at)
-    if (told) this.#begin(new ListedConstraints(told, this.#draft))
+    const impliedKind = kindOfListed(at)
+    if (impliedKind) this.#begin(new ListedConstraints(impliedKind, this.#draft))
     else if (beginsResource(line)) this.#topic = 'resources'
     else if (label === 'Target') this.#topic = 'levels'
     return false
@@ -131,7 +131,7 @@ export class Listing {
         return this.#ofNode(topic === 'attributes' ? 'instance_attributes' : topic, at) && skip(words)
       case 'tags':
         return this.#tag(line)
-      case 'aside':
+      case 'ignored':
         return at.indent > this.#indent && skip(words)
       case 'properties':
         return this.#values('crm_config', 'cluster_property_set', line)
@@ -185,7 +185,7 @@ export class Listing {
   #tag({ at, words }: Labelled): boolean {
     if (!identifier.test(at.text)) return false
     const id = words.need('a name')
-    if (this.#last && at.indent > this.#indent) append(this.#last, part('obj_ref', at, { id }))
+    if (this.#last && at.indent > this.#indent) append(this.#last, element('obj_ref', at, { id }))
     else {
       this.#last = addTag(id, words, this.#draft)
       this.#indent = at.indent
@@ -201,18 +201,18 @@ export class Listing {
     if (label === 'Rule') {
       const holder = outer.at(-1)?.rule ?? (this.#topic instanceof ListedConstraints ? this.#topic.last : this.#last)
       if (!holder || outer.length > deepestRule) return false
-      this.#rules = [...outer, { rule: append(holder, part('rule', at, words.attributes())), indent: at.indent }]
+      this.#rules = [...outer, { rule: append(holder, element('rule', at, words.attributes())), indent: at.indent }]
     } else if (!rule) return false
     else if (label === 'Expression') {
       const one =
         words.more && !words.sees(/^id=/)
           ? readExpression(words)
-          : part('date_expression', at, { operation: 'date_spec' })
+          : element('date_expression', at, { operation: 'date_spec' })
       Object.assign(append(rule, one).attributes, words.attributes())
     } else
       append(
         rule.children.at(-1) ?? rule,
-        part(label === 'Duration' ? 'duration' : 'date_spec', at, words.attributes()),
+        element(label === 'Duration' ? 'duration' : 'date_spec', at, words.attributes()),
       )
     words.end()
     return true

@@ -1,9 +1,9 @@
 import type { Draft } from './draft.ts'
 import type { Statement } from './lines.ts'
-import type { Part } from './parts.ts'
+import type { DraftElement } from './parts.ts'
 
 interface Level {
-  readonly resource: Part
+  readonly resource: DraftElement
   readonly indent: number
   /** The indent of its first member. */
   members?: number
@@ -23,12 +23,12 @@ export class Nesting {
   }
 
   /** Returns the innermost open resource that is indented less than the line, or else the last one. */
-  around({ indent }: Statement): Part | undefined {
+  around({ indent }: Statement): DraftElement | undefined {
     return (this.#open.findLast(level => level.indent < indent) ?? this.#open.at(-1))?.resource
   }
 
   /** Opens a resource, and returns the group, clone or bundle that it is listed in. */
-  enter(resource: Part, at: Statement): Part | undefined {
+  enter(resource: DraftElement, at: Statement): DraftElement | undefined {
     this.#open.length = this.#open.findLastIndex(level => this.#holds(level, resource, at)) + 1
     const level = this.#open.at(-1)
     if (level) level.members ??= at.indent
@@ -41,7 +41,7 @@ export class Nesting {
     return level?.resource
   }
 
-  #holds({ resource, indent, members }: Level, member: Part, at: Statement): boolean {
+  #holds({ resource, indent, members }: Level, member: DraftElement, at: Statement): boolean {
     if (at.indent < (members ?? indent) || resource.name === 'primitive') return false
     if (member.name !== 'primitive' && !(member.name === 'group' && resource.name === 'clone')) return false
     if (resource.name === 'group') return at.indent > indent || member.attributes.class !== 'stonith'

@@ -1,44 +1,44 @@
-import type { Place } from './lines.ts'
+import type { Position } from './lines.ts'
 import type { Pair, Words } from './words.ts'
 
 /** A mutable XML element, which later lines may change. */
-export interface Part {
+export interface DraftElement {
   name: string
   attributes: Record<string, string>
-  children: Part[]
+  children: DraftElement[]
   line: number
   column: number
 }
 
 export type Attributes = Readonly<Record<string, string | undefined>>
 
-export function part(name: string, { line, column }: Place, given: Attributes = {}, children: Part[] = []): Part {
+export function element(name: string, { line, column }: Position, given: Attributes = {}, children: DraftElement[] = []): DraftElement {
   const attributes = Object.fromEntries(
     Object.entries(given).filter((one): one is [string, string] => one[1] !== undefined),
   )
   return { name, attributes, children, line, column }
 }
 
-export function append(parent: Part, child: Part): Part {
+export function append(parent: DraftElement, child: DraftElement): DraftElement {
   parent.children.push(child)
   return child
 }
 
 /** Returns the first child of this name, and creates it if there is none. */
-export function section(parent: Part, name: string, at: Place = parent): Part {
-  return parent.children.find(child => child.name === name) ?? append(parent, part(name, at))
+export function section(parent: DraftElement, name: string, at: Position = parent): DraftElement {
+  return parent.children.find(child => child.name === name) ?? append(parent, element(name, at))
 }
 
-export function nvpair({ name, value, ...at }: Pair): Part {
-  return part('nvpair', at, { name, value })
+export function nvpair({ name, value, ...at }: Pair): DraftElement {
+  return element('nvpair', at, { name, value })
 }
 
-export function pairsAt({ line, column }: Place, values: Readonly<Record<string, string>>): Pair[] {
+export function pairsAt({ line, column }: Position, values: Readonly<Record<string, string>>): Pair[] {
   return Object.entries(values).map(([name, value]) => ({ name, value, line, column }))
 }
 
 /** Returns the values in all sets of a kind, ignoring their rules. */
-export function valuesIn(holder: Part | undefined, kind: string): Map<string, string> {
+export function valuesIn(holder: DraftElement | undefined, kind: string): Map<string, string> {
   const pairs = (holder?.children ?? []).flatMap(set => (set.name === kind ? set.children : []))
   return new Map(
     pairs.flatMap(({ attributes: { name, value } }) =>
@@ -47,7 +47,7 @@ export function valuesIn(holder: Part | undefined, kind: string): Map<string, st
   )
 }
 
-export function descendants(one: Part): Part[] {
+export function descendants(one: DraftElement): DraftElement[] {
   return [one, ...one.children.flatMap(descendants)]
 }
 
@@ -55,11 +55,11 @@ const ofOperations =
   /^(?:id|interval|timeout|role|on-fail|enabled|start-delay|interval-origin|record-pending|description|requires)$/
 
 /** Builds an `op`. Pairs that the schema does not allow as its attributes become its parameters. */
-export function operation(name: string, at: Place, pairs: readonly Pair[], interval = '0s'): Part {
+export function operation(name: string, at: Position, pairs: readonly Pair[], interval = '0s'): DraftElement {
   const own = pairs.filter(one => ofOperations.test(one.name)).map(one => [one.name, one.value])
   const others = pairs.filter(one => !ofOperations.test(one.name)).map(nvpair)
-  const children = others.length === 0 ? [] : [part('instance_attributes', at, {}, others)]
-  return part('op', at, { name, interval, ...Object.fromEntries(own) }, children)
+  const children = others.length === 0 ? [] : [element('instance_attributes', at, {}, others)]
+  return element('op', at, { name, interval, ...Object.fromEntries(own) }, children)
 }
 
 /** Agents that only Pacemaker has; other short names are those of resource-agents. */
@@ -81,10 +81,10 @@ export function readAgent(words: Words): Attributes {
 const nameless = /^(?:operations|docker|podman|rkt|network|storage)$/
 
 /** Gives an id to each element in a section that needs one. */
-export function nameAll(sections: readonly Part[]): void {
+export function assignIds(sections: readonly DraftElement[]): void {
   const taken = new Set(sections.flatMap(descendants).map(one => one.attributes.id))
   let count = 0
-  const name = (one: Part, above: string) => {
+  const name = (one: DraftElement, above: string) => {
     const { attributes: a } = one
     if (a.id === undefined && a['id-ref'] === undefined && !nameless.test(one.name)) {
       const wanted = `${above}-${a.name ?? one.name}`

@@ -1,10 +1,10 @@
 import type { Draft } from './draft.ts'
-import { type Attributes, append, type Part, part } from './parts.ts'
+import { type Attributes, append, type DraftElement, element } from './parts.ts'
 import { readRule } from './rules.ts'
 import { actions, capitalised, identifier, roles, scoreOf, scores, type Words, wordsAt } from './words.ts'
 
 /** Parses `[ACTION] A then [ACTION] B [OPTIONS]`, which is the same in the commands and listings of pcs. */
-export function order(words: Words): Part {
+export function order(words: Words): DraftElement {
   if (words.sees('set')) return withSets('rsc_order', words)
   const side = (name: string) => ({
     [`${name}-action`]: (words.sees(/^(?!then$)[^=]+$/, 1) && words.take(actions)) || 'start',
@@ -14,28 +14,28 @@ export function order(words: Words): Part {
   words.need('"then"', 'then')
   const sides = { ...first, ...side('then') }
   const symmetrical = words.take('nonsymmetrical') && 'false'
-  return part('rsc_order', words.start, { ...sides, symmetrical, ...optionsOf(words) })
+  return element('rsc_order', words.start, { ...sides, symmetrical, ...optionsOf(words) })
 }
 
 /** `[ROLE] A with [ROLE] B [SCORE] [OPTIONS]`; pcs 0.9 did without `with`. */
-export function colocation(words: Words): Part {
+export function colocation(words: Words): DraftElement {
   if (words.sees('set')) return withSets('rsc_colocation', words, { score: 'INFINITY' })
-  const first = party('rsc', words)
+  const first = operand('rsc', words)
   words.take('with')
-  const sides = { ...first, ...party('with-rsc', words) }
-  return part('rsc_colocation', words.start, {
+  const sides = { ...first, ...operand('with-rsc', words) }
+  return element('rsc_colocation', words.start, {
     ...sides,
     score: scoreOf(words.take(scores) ?? 'inf'),
     ...optionsOf(words),
   })
 }
 
-export function ticket(words: Words, name?: string): Part {
+export function ticket(words: Words, name?: string): DraftElement {
   if (words.sees('set')) return withSets('rsc_ticket', words)
-  return part('rsc_ticket', words.start, { ticket: name, ...party('rsc', words), ...optionsOf(words) })
+  return element('rsc_ticket', words.start, { ticket: name, ...operand('rsc', words), ...optionsOf(words) })
 }
 
-function party(side: string, words: Words): Attributes {
+function operand(side: string, words: Words): Attributes {
   const hasRole = words.sees(/^(?!with$)[^=]+$/, 1) && !words.sees(scores, 1)
   return { [`${side}-role`]: hasRole ? capitalised(words.take(roles)) : undefined, [side]: words.need('a resource') }
 }
@@ -47,14 +47,14 @@ function optionsOf(words: Words): Attributes {
   return { ...options, ...(options.kind && { kind: capitalised(options.kind) }) }
 }
 
-export function withSets(name: string, words: Words, usual: Attributes = {}): Part {
-  const sets: Part[] = []
-  for (let at = words.place; words.take('set'); at = words.place) {
-    const references = words.all(/^(?!set$|setoptions$)[^=]+$/).map(id => part('resource_ref', at, { id }))
-    sets.push(part('resource_set', at, words.attributes(), references))
+export function withSets(name: string, words: Words, usual: Attributes = {}): DraftElement {
+  const sets: DraftElement[] = []
+  for (let at = words.position; words.take('set'); at = words.position) {
+    const references = words.all(/^(?!set$|setoptions$)[^=]+$/).map(id => element('resource_ref', at, { id }))
+    sets.push(element('resource_set', at, words.attributes(), references))
   }
   words.take('setoptions')
-  return part(name, words.start, { ...usual, ...optionsOf(words) }, sets)
+  return element(name, words.start, { ...usual, ...optionsOf(words) }, sets)
 }
 
 function subject(words: Words): Attributes {
@@ -66,11 +66,11 @@ function subject(words: Words): Attributes {
 
 function location(words: Words, draft: Draft): void {
   const at = words.start
-  const whom = subject(words)
+  const appliesTo = subject(words)
   const verb = words.need('prefers, avoids or rule', /^(?:prefers|avoids|rule)$/)
   if (verb === 'rule') {
     const { 'constraint-id': id, 'resource-discovery': discovery, ...options } = words.attributes()
-    draft.constrain(part('rsc_location', at, { id, ...whom, 'resource-discovery': discovery }, [rule(words, options)]))
+    draft.constrain(element('rsc_location', at, { id, ...appliesTo, 'resource-discovery': discovery }, [rule(words, options)]))
     return
   }
   do {
@@ -78,15 +78,15 @@ function location(words: Words, draft: Draft): void {
     const score = verb === 'prefers' ? scoreOf(given) : `-${scoreOf(given)}`.replace('--', '')
     draft.unconstrain(
       at,
-      ({ attributes: a }) => a.node === node && a.rsc === whom.rsc && a['rsc-pattern'] === whom['rsc-pattern'],
+      ({ attributes: a }) => a.node === node && a.rsc === appliesTo.rsc && a['rsc-pattern'] === appliesTo['rsc-pattern'],
     )
-    draft.constrain(part('rsc_location', at, { ...whom, node, score }))
+    draft.constrain(element('rsc_location', at, { ...appliesTo, node, score }))
   } while (words.more)
 }
 
 /** Parses the rest of the line as a rule. pcs 0.12 takes it as one word. */
-export function rule(words: Words, options: Attributes): Part {
-  const at = words.place
+export function rule(words: Words, options: Attributes): DraftElement {
+  const at = words.position
   const given = words.all(/^/)
   const text = given.length === 1 ? given.join('') : given.map(word => (/\s/.test(word) ? `"${word}"` : word)).join(' ')
   const inner = wordsAt(at, text.replace(/"[^"]*"|[()]/g, ' $& '))
@@ -105,12 +105,12 @@ export const constraintCommands: Readonly<Record<string, (words: Words, draft: D
   location,
   'location add': (words, draft) => {
     const head = { id: words.need('a name'), ...subject(words), node: words.need('a node'), score: words.take(scores) }
-    draft.constrain(part('rsc_location', words.start, { ...head, ...optionsOf(words) }))
+    draft.constrain(element('rsc_location', words.start, { ...head, ...optionsOf(words) }))
   },
   'rule add': (words, draft) => {
     const one = draft.constraints.get(words.need('a constraint')) ?? words.fail('a constraint defined in this text')
     append(one, rule(words, words.attributes()))
-    one.attributes = part(one.name, one, { ...one.attributes, node: undefined, score: undefined }).attributes
+    one.attributes = element(one.name, one, { ...one.attributes, node: undefined, score: undefined }).attributes
   },
   order: (words, draft) => draft.constrain(order(words)),
   colocation: (words, draft) => draft.constrain(colocation(words)),

@@ -1,17 +1,17 @@
 import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
-import type { Place } from './lines.ts'
-import { type Attributes, operation, type Part, part, readAgent, section } from './parts.ts'
-import { identifier, NotUnderstood, type Words } from './words.ts'
+import type { Position } from './lines.ts'
+import { type Attributes, operation, type DraftElement, element, readAgent, section } from './parts.ts'
+import { identifier, ParseError, type Words } from './words.ts'
 
 /** `flags` are the `--options` of the line, wherever they stand. */
 export type Command = (words: Words, draft: Draft, flags: ReadonlyMap<string, string>) => void
 
-function named(words: Words, draft: Draft): Part {
+function named(words: Words, draft: Draft): DraftElement {
   return draft.resource(words.need('a resource'), words.start)
 }
 
-function allNamed(words: Words, draft: Draft): Part[] {
+function allNamed(words: Words, draft: Draft): DraftElement[] {
   return words.all(identifier).map(id => draft.resource(id, words.start))
 }
 
@@ -33,7 +33,7 @@ export function create(agent: (words: Words) => Attributes): Command {
 }
 
 /** `[PARAMETERS] [op NAME OPTIONS …] [meta OPTIONS]`. An update replaces operations of the same name and role. */
-function settings(one: Part, words: Words, draft: Draft, updates = false): void {
+function settings(one: DraftElement, words: Words, draft: Draft, updates = false): void {
   draft.set(one, one.name === 'clone' ? 'meta_attributes' : 'instance_attributes', words.pairs())
   while (words.sees(/^(?:op|meta)$/))
     if (words.take(/./) === 'meta') draft.set(one, 'meta_attributes', words.pairs())
@@ -42,8 +42,8 @@ function settings(one: Part, words: Words, draft: Draft, updates = false): void 
         addOperation(one, words, draft, updates)
 }
 
-function addOperation(one: Part, words: Words, draft: Draft, replaces: boolean): void {
-  const at = words.place
+function addOperation(one: DraftElement, words: Words, draft: Draft, replaces: boolean): void {
+  const at = words.position
   const name = words.need('an operation')
   const op = operation(name, at, words.pairs(), name === 'monitor' ? '60s' : '0s')
   const { children } = section(one, 'operations', at)
@@ -54,7 +54,7 @@ function addOperation(one: Part, words: Words, draft: Draft, replaces: boolean):
   children[old < 0 ? children.length : old] = op
 }
 
-function cloned(one: Part, sort: string, words: Words, draft: Draft, given?: string): Part {
+function cloned(one: DraftElement, sort: string, words: Words, draft: Draft, given?: string): DraftElement {
   const id = given ?? words.take(/^(?!meta$|op$)[^=]+$/) ?? `${one.attributes.id}-${sort === 'master' ? sort : 'clone'}`
   const clone = draft.define('clone', id, words.start)
   draft.adopt(clone, one, words.start)
@@ -64,7 +64,7 @@ function cloned(one: Part, sort: string, words: Words, draft: Draft, given?: str
   return clone
 }
 
-function join(id: string, members: readonly Part[], at: Place, draft: Draft, flags: ReadonlyMap<string, string>): void {
+function join(id: string, members: readonly DraftElement[], at: Position, draft: Draft, flags: ReadonlyMap<string, string>): void {
   const group = draft.resource(id, at, 'group')
   draft.defined.add(group)
   for (const one of members) draft.adopt(group, one, at)
@@ -76,21 +76,21 @@ function join(id: string, members: readonly Part[], at: Place, draft: Draft, fla
   group.children.splice(index < 0 ? group.children.length : index + Number(flags.has('after')), 0, ...moved)
 }
 
-function dissolve(parent: Part, members: readonly Part[], at: Place, draft: Draft): void {
+function dissolve(parent: DraftElement, members: readonly DraftElement[], at: Position, draft: Draft): void {
   if (parent.name === 'primitive')
-    throw new NotUnderstood(at, `the text does not show what is in ${parent.attributes.id}`)
+    throw new ParseError(at, `the text does not show what is in ${parent.attributes.id}`)
   for (const one of members.length > 0 ? members : draft.membersOf(parent)) draft.release(one, at)
   if (draft.membersOf(parent).length === 0) draft.remove(parent, at)
 }
 
-export function marks(values: Readonly<Record<string, string>>): Command {
+export function metaCommand(values: Readonly<Record<string, string>>): Command {
   return (words, draft) => {
     for (const one of allNamed(words, draft)) draft.setMeta(one, words.start, values)
   }
 }
 
 /** The command for a ban or a move. It adds the constraint that crm_resource leaves behind. */
-function pins(bans: boolean): Command {
+function locationCommand(bans: boolean): Command {
   return (words, draft, flags) => {
     const [rsc, node] = [words.need('a resource'), words.need('a node (the text does not show where the resource ran)')]
     words.end()
@@ -98,7 +98,7 @@ function pins(bans: boolean): Command {
     const role = flags.has('master') || flags.has('promoted') ? 'Promoted' : 'Started'
     const [id, score] = bans ? [ban, '-INFINITY'] : [`cli-prefer-${rsc}`, 'INFINITY']
     draft.constraints.delete(ban)
-    draft.constrain(part('rsc_location', words.start, { id, rsc, role, node, score }))
+    draft.constrain(element('rsc_location', words.start, { id, rsc, role, node, score }))
   }
 }
 
@@ -140,20 +140,20 @@ export const resourceCommands = {
           ? (words.take(/^(?:docker|podman|rkt)$/) ?? 'docker')
           : keyword.replace('-map', '-mapping')
       if (name === 'meta') draft.set(one, 'meta_attributes', words.pairs())
-      else addToBundle(one, part(name, words.place, words.attributes()))
+      else addToBundle(one, element(name, words.position, words.attributes()))
     }
   },
   delete: (words, draft) => {
     for (const one of allNamed(words, draft)) draft.remove(one, words.start)
   },
-  disable: marks({ 'target-role': 'Stopped' }),
-  enable: marks({ 'target-role': '' }),
-  unmanage: marks({ 'is-managed': 'false' }),
-  manage: marks({ 'is-managed': '' }),
-  ban: pins(true),
-  'move-with-constraint': pins(false),
+  disable: metaCommand({ 'target-role': 'Stopped' }),
+  enable: metaCommand({ 'target-role': '' }),
+  unmanage: metaCommand({ 'is-managed': 'false' }),
+  manage: metaCommand({ 'is-managed': '' }),
+  ban: locationCommand(true),
+  'move-with-constraint': locationCommand(false),
   move: (words, draft, flags) => {
-    pins(false)(words, draft, flags)
+    locationCommand(false)(words, draft, flags)
     draft.assume(words.start, 'a move is assumed to leave its constraint behind, as it does before pcs 0.11')
   },
   clear: (words, draft) => {

@@ -5,13 +5,13 @@ import { readCommand } from './commands.ts'
 import { readCrm, readCrmXml } from './crm.ts'
 import { Draft, top } from './draft.ts'
 import { statusSection } from './history.ts'
-import { crmKeyword, type Place, type Statement, statementsOf } from './lines.ts'
+import { crmKeyword, type Position, type Statement, statementsOf } from './lines.ts'
 import { Listing } from './listing.ts'
-import { nameAll, type Part, part, section, valuesIn } from './parts.ts'
+import { assignIds, type DraftElement, element, section, valuesIn } from './parts.ts'
 import { type Status, StatusReader } from './status.ts'
-import { NotUnderstood, type Word, Words, wordsOf } from './words.ts'
+import { ParseError, type Word, Words, wordsOf } from './words.ts'
 
-const most = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, remarks: 50 }
+const limits = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, remarks: 50 }
 
 /**
  * Builds a CIB from any mixture of the commands and outputs of pcs, crmsh and crm_mon. `lines` splits the text into statements,
@@ -22,11 +22,11 @@ export function readText(
   text: string,
   file: string,
 ): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
-  const lines = text.slice(0, most.characters).split(/(?<=\n|\r(?!\n))/, most.lines + 1)
-  const say = (
+  const lines = text.slice(0, limits.characters).split(/(?<=\n|\r(?!\n))/, limits.lines + 1)
+  const diagnostic = (
     severity: Diagnostic['severity'],
     code: string,
-    { line, column }: Place,
+    { line, column }: Position,
     message: string,
   ): Diagnostic => {
     const begin = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length, 0)
@@ -39,22 +39,22 @@ export function readText(
       span: { start, end: Math.max(start, begin + (lines[line - 1]?.trimEnd().length ?? 0)), line, column },
     }
   }
-  const refuse = (code: string, at: Place, message: string) => ({
+  const refuse = (code: string, at: Position, message: string) => ({
     root: undefined,
-    diagnostics: [say('error', code, at, message)],
+    diagnostics: [diagnostic('error', code, at, message)],
   })
-  if (text.length > most.characters || lines.length > most.lines)
+  if (text.length > limits.characters || lines.length > limits.lines)
     return refuse(
       'CB003',
       top,
-      `this is not XML, and other text is limited to ${most.characters / 2 ** 20} MiB and ${most.lines} lines`,
+      `this is not XML, and other text is limited to ${limits.characters / 2 ** 20} MiB and ${limits.lines} lines`,
     )
   const { draft, status, unread } = readAll(statementsOf(text))
   if (
     draft.resources.size + draft.constraints.size + draft.nodes.size + status.nodes.size + status.failures.length ===
     0
   ) {
-    const cause = unread.find(one => one.message !== foreign)
+    const cause = unread.find(one => one.message !== unrecognised)
     return refuse(
       'CB004',
       cause?.at ?? top,
@@ -64,26 +64,26 @@ export function readText(
   try {
     complete(draft, status)
     const root = cibOf(draft, status)
-    const beyond = unread[most.remarks]
+    const beyond = unread[limits.remarks]
     const diagnostics = [
-      ...unread.slice(0, most.remarks).map(({ at, message }) => say('warning', 'CB008', at, `not parsed: ${message}`)),
+      ...unread.slice(0, limits.remarks).map(({ at, message }) => diagnostic('warning', 'CB008', at, `not parsed: ${message}`)),
       ...(beyond
-        ? [say('warning', 'CB008', beyond.at, `not parsed: ${unread.length - most.remarks} more lines from here on`)]
+        ? [diagnostic('warning', 'CB008', beyond.at, `not parsed: ${unread.length - limits.remarks} more lines from here on`)]
         : []),
       ...[...draft.misspelt].map(([one, meant]) => ({
-        ...say('warning', 'CB013', one, `${one.attributes.id} is named in a constraint but not defined; ${meant} is`),
+        ...diagnostic('warning', 'CB013', one, `${one.attributes.id} is named in a constraint but not defined; ${meant} is`),
         hint: `write ${meant}, or add the definition of ${one.attributes.id}`,
       })),
-      ...[...draft.assumptions].map(([what, at]) => say('warning', 'CB009', at, what)),
+      ...[...draft.assumptions].map(([what, at]) => diagnostic('warning', 'CB009', at, what)),
     ]
     return { root, diagnostics }
   } catch (error) {
-    if (error instanceof NotUnderstood) return refuse('CB003', error.at, error.message)
+    if (error instanceof ParseError) return refuse('CB003', error.at, error.message)
     throw error
   }
 }
 
-const foreign = 'not recognised as a line of pcs, crm or crm_mon'
+const unrecognised = 'not recognised as a line of pcs, crm or crm_mon'
 
 interface Readers {
   readonly draft: Draft
@@ -94,19 +94,19 @@ interface Readers {
 function readAll(statements: readonly Statement[]) {
   const draft = new Draft()
   const readers = { draft, listing: new Listing(draft), monitor: new StatusReader(draft) }
-  const unread: Pick<NotUnderstood, 'at' | 'message'>[] = []
+  const unread: Pick<ParseError, 'at' | 'message'>[] = []
   for (const one of statements)
     try {
-      if (one.text.length > most.ofStatement || !read(one, readers)) unread.push({ at: one, message: foreign })
+      if (one.text.length > limits.ofStatement || !read(one, readers)) unread.push({ at: one, message: unrecognised })
     } catch (error) {
-      if (!(error instanceof NotUnderstood)) throw error
+      if (!(error instanceof ParseError)) throw error
       unread.push({ at: error.at, message: error.message })
     }
   return { draft, status: readers.monitor.last, unread }
 }
 
 /** Ignored lines: the replies of pcs, and the commands that are typed between statements of crm. */
-const chatter =
+const ignoredLines =
   /^(?:Adding \S+ \S+ \(kind: |Assumed agent name |CIB updated$|Warning: Defaults do not apply|(?:configure|commit|verify|show|end|up|quit|exit|bye|EOF)$)/
 
 function read(one: Statement, readers: Readers): boolean {
@@ -122,7 +122,7 @@ function read(one: Statement, readers: Readers): boolean {
   // A resource may be called `group` or `master`.
   else if (crmKeyword.test(one.text) && !/^\S+\s+(?:with |\(\w+:)/.test(one.text))
     readCrm(new Words(commandsIn(one).flat(), one), draft)
-  else return chatter.test(one.text) || (!one.prompted && (monitor.read(one) || listing.read(one)))
+  else return ignoredLines.test(one.text) || (!one.prompted && (monitor.read(one) || listing.read(one)))
   return true
 }
 
@@ -139,23 +139,23 @@ function commandsIn(one: Statement): readonly Word[][] {
   return commands.filter(words => words.length > 0)
 }
 
-function cibOf(draft: Draft, status: Status): Part {
+function cibOf(draft: Draft, status: Status): DraftElement {
   const properties = section(draft.others, 'crm_config')
   const [first] = properties.children
   if (first && properties.children.every(one => one.attributes.id !== bootstrap)) first.attributes.id ??= bootstrap
   const sections = [
     properties,
-    part('nodes', top, {}, [...draft.nodes.values()]),
-    part(
+    element('nodes', top, {}, [...draft.nodes.values()]),
+    element(
       'resources',
       top,
       {},
       [...draft.resources.values()].filter(one => !draft.parents.has(one)),
     ),
-    part('constraints', top, {}, [...draft.constraints.values()]),
+    element('constraints', top, {}, [...draft.constraints.values()]),
     ...draft.others.children.filter(one => one !== properties && one.children.length > 0),
   ]
-  nameAll(sections)
+  assignIds(sections)
   const states = statusSection(draft, status)
   const online = states.children.filter(one => one.attributes.crmd === 'online')
   const coordinator = online.find(one => one.attributes.uname === status.coordinator) ?? online[0]
@@ -167,13 +167,13 @@ function cibOf(draft: Draft, status: Status): Part {
     'have-quorum': status.quorate === false ? '0' : '1',
     'dc-uuid': coordinator?.attributes.id,
   }
-  return part('cib', top, attributes, [part('configuration', top, {}, sections), states])
+  return element('cib', top, attributes, [element('configuration', top, {}, sections), states])
 }
 
 const bootstrap = 'cib-bootstrap-options'
 
 /** A text does not name its schema, but it may name the version of Pacemaker. */
-function schemaOf(properties: Part): string {
+function schemaOf(properties: DraftElement): string {
   return valuesIn(properties, 'cluster_property_set').get('dc-version')?.startsWith('1.')
     ? 'pacemaker-2.10'
     : 'pacemaker-3.9'

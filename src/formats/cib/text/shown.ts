@@ -1,10 +1,10 @@
 import { type Draft, top } from './draft.ts'
-import { type Part, section, valuesIn } from './parts.ts'
+import { type DraftElement, section, valuesIn } from './parts.ts'
 import type { Active, Status } from './status.ts'
 
 /** For resources that only a status names, sets the options that make Pacemaker leave them as shown. */
 export function fitToStatus(draft: Draft, status: Status): void {
-  const running = new Map<Part, Active[]>()
+  const running = new Map<DraftElement, Active[]>()
   for (const one of status.active) {
     const all = running.get(one.resource) ?? []
     running.set(one.resource, all)
@@ -31,7 +31,7 @@ export function fitToStatus(draft: Draft, status: Status): void {
 }
 
 /** `crm_mon --group-by-node` lists instances without their clone. */
-function cloneIfSeveral(one: Part, all: readonly Active[], draft: Draft, status: Status): void {
+function cloneIfSeveral(one: DraftElement, all: readonly Active[], draft: Draft, status: Status): void {
   const promotable = status.byNode.get(one) === 'promotable'
   const id = `${one.attributes.id}-clone`
   if (draft.parents.has(one) || draft.defined.has(one) || draft.resources.has(id)) return

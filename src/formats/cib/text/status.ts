@@ -1,33 +1,33 @@
 import { readMs } from '../data-types.ts'
 import type { Draft } from './draft.ts'
-import type { Place, Statement } from './lines.ts'
+import type { Position, Statement } from './lines.ts'
 import { Nesting } from './nesting.ts'
-import { agentOf, type Part, pairsAt, part } from './parts.ts'
+import { agentOf, type DraftElement, pairsAt, element } from './parts.ts'
 import { namesIn, statusLine } from './status-lines.ts'
-import { entry, NotUnderstood } from './words.ts'
+import { entry, ParseError } from './words.ts'
 
 /** The cluster status as shown by `pcs status`, `crm status` or crm_mon. */
 export interface Status {
   /** Absent where the text has no status. */
-  at?: Place
+  at?: Position
   coordinator?: string
   quorate?: boolean
   /** The text reports no active resources. */
   idle?: true
   /** The nodes, each with its state in lower case. */
-  readonly nodes: Map<string, { readonly state: string; readonly at: Place }>
-  readonly shown: Set<Part>
+  readonly nodes: Map<string, { readonly state: string; readonly at: Position }>
+  readonly shown: Set<DraftElement>
   /** The primitives that are listed under a node, and whether their role shows them to be promotable. */
-  readonly byNode: Map<Part, 'promotable' | 'plain'>
+  readonly byNode: Map<DraftElement, 'promotable' | 'plain'>
   readonly active: Active[]
   readonly failures: Failure[]
-  readonly attributes: (Place & { readonly node: string; readonly name: string; readonly value: string })[]
-  readonly tickets: Part[]
+  readonly attributes: (Position & { readonly node: string; readonly name: string; readonly value: string })[]
+  readonly tickets: DraftElement[]
 }
 
 export interface Active {
-  readonly at: Place
-  readonly resource: Part
+  readonly at: Position
+  readonly resource: DraftElement
   /** `:1` for an instance of a clone that is shown with its number. */
   readonly instance: string
   readonly node: string
@@ -37,7 +37,7 @@ export interface Active {
 
 /** A failed action, or the count of them. */
 export interface Failure {
-  readonly at: Place
+  readonly at: Position
   readonly resource: string
   readonly node: string
   readonly action?: { readonly task: string; readonly interval: number; readonly code: number }
@@ -95,7 +95,7 @@ export class StatusReader {
   #node: string | undefined
   /** The node whose resources may be listed next, as by `crm_mon --group-by-node`. */
   #host: string | undefined
-  #clone: Part | undefined
+  #clone: DraftElement | undefined
   /** The indent of a bundle whose replicas are being listed. */
   #bundle = Infinity
 
@@ -152,7 +152,7 @@ export class StatusReader {
     rule(statusLine.failCount, ({ id, count }, at) => this.#failure(id, this.#node, at, { count: count || '0' })),
     rule(statusLine.ticket, ({ id, state, standby }, at) => {
       const attributes = { id, granted: String(state === 'granted'), standby: standby ? 'true' : undefined }
-      this.status.tickets.push(part('ticket_state', at, attributes))
+      this.status.tickets.push(element('ticket_state', at, attributes))
     }),
     rule(statusLine.attribute, ({ name, value }, at) => this.#attribute(name, value, at)),
   ]
@@ -168,14 +168,14 @@ export class StatusReader {
     this.#bundle = statusLine.bundle(text) ? at.indent : Infinity
     const isReplica = this.#host !== undefined && /^\S+-(?:docker|podman|rkt)-\d+ \(ocf:/.test(text)
     if (this.#bundle === at.indent || isReplica)
-      throw new NotUnderstood(at, 'the status of a bundle and its replicas; they count as stopped')
+      throw new ParseError(at, 'the status of a bundle and its replicas; they count as stopped')
     if (!this.#rules.some(one => one(text, at))) return false
     this.status.at ??= at
     return true
   }
 
   /** Begins another status in the same text. */
-  nextStatus(at: Place): void {
+  nextStatus(at: Position): void {
     this.#nesting.close()
     this.#host = undefined
     if (this.status.shown.size === 0) return
@@ -189,13 +189,13 @@ export class StatusReader {
     return this.status.nodes.size + this.status.shown.size === 0 ? (this.#earlier ?? this.status) : this.status
   }
 
-  #nodes(names: readonly string[], words: string, at: Place): void {
+  #nodes(names: readonly string[], words: string, at: Position): void {
     if (names.some(name => this.status.nodes.has(name))) this.nextStatus(at)
     for (const name of names) this.status.nodes.set(name, { state: words.toLowerCase(), at })
     this.#draft.complete.add('nodes')
   }
 
-  #attribute(name: string, value: string, { line, column }: Place): boolean {
+  #attribute(name: string, value: string, { line, column }: Position): boolean {
     if (this.#node !== undefined) this.status.attributes.push({ node: this.#node, name, value, line, column })
     return this.#node !== undefined
   }
@@ -203,7 +203,7 @@ export class StatusReader {
   #failure(
     resource: string | undefined,
     node: string | undefined,
-    at: Place,
+    at: Position,
     what: Pick<Failure, 'action' | 'count'>,
   ): boolean {
     if (resource === undefined || node === undefined) return false
@@ -212,14 +212,14 @@ export class StatusReader {
   }
 
   /** If the text also has the configuration, that takes precedence over the status. */
-  #enter(one: Part, remarks: string, at: Statement): void {
+  #enter(one: DraftElement, remarks: string, at: Statement): void {
     const draft = this.#draft
     const parent = this.#nesting.enter(one, at)
     this.status.shown.add(one)
     if (parent && !draft.parents.has(one) && !(draft.defined.has(parent) && draft.defined.has(one)))
       draft.adopt(parent, one, at)
     if (draft.defined.has(one)) return
-    for (const [remark, values] of remarked) if (remark.test(remarks)) draft.setMeta(one, at, values)
+    for (const [remark, values] of metaOfRemarks) if (remark.test(remarks)) draft.setMeta(one, at, values)
   }
 
   #primitive(id: string, instance: string, agent: string, rest: string, at: Statement): boolean {
@@ -236,7 +236,7 @@ export class StatusReader {
     return true
   }
 
-  #runs(resource: Part, instance: string, words: string, at: Place): void {
+  #runs(resource: DraftElement, instance: string, words: string, at: Position): void {
     const tokens = words.replace(/\([^()]*\)/g, '').split(/[ [\]]/)
     // A failed probe may be shown only as `Stopped (not installed)`.
     const code = entry(codes, /^Stopped \(([a-z ]+)\)/.exec(words)?.[1])
@@ -255,12 +255,12 @@ export class StatusReader {
       resource.name === 'clone' &&
       !this.#draft.primitivesOf(resource).some(one => byNode.has(one))
     )
-      throw new NotUnderstood(at, 'a status by node does not show the members of this cloned group')
+      throw new ParseError(at, 'a status by node does not show the members of this cloned group')
     for (const node of namesIn(words)) this.status.active.push({ at, resource, instance, node, promoted, failed })
   }
 }
 
-const remarked: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
+const metaOfRemarks: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
   [/promotable/, { promotable: 'true' }],
   [/unique/, { 'globally-unique': 'true' }],
   [/disabled|target-role:Stopped/, { 'target-role': 'Stopped' }],

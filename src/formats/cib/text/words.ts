@@ -1,20 +1,20 @@
 import { isSecretName, masked } from '../secrets.ts'
-import type { Place, Statement } from './lines.ts'
+import type { Position, Statement } from './lines.ts'
 
 /** A shell word, without its quotation marks. */
-export interface Word extends Place {
+export interface Word extends Position {
   readonly text: string
 }
 
-export interface Pair extends Place {
+export interface Pair extends Position {
   readonly name: string
   readonly value: string
 }
 
 /** Aborts the parsing of one statement. Parsing continues with the next. */
-export class NotUnderstood extends Error {
-  readonly at: Place
-  constructor(at: Place, message: string) {
+export class ParseError extends Error {
+  readonly at: Position
+  constructor(at: Position, message: string) {
     super(message)
     this.at = at
   }
@@ -44,7 +44,7 @@ function unquoted(raw: string): string {
 }
 
 /** Splits a text into words that all report the same position. */
-export function wordsAt({ line, column }: Place, text: string): Words {
+export function wordsAt({ line, column }: Position, text: string): Words {
   const words = wordsOf({ text, pieces: [{ line, column, offset: 0 }] })
   return new Words(
     words.map(word => ({ ...word, column })),
@@ -54,11 +54,11 @@ export function wordsAt({ line, column }: Place, text: string): Words {
 
 /** A cursor that consumes words from left to right. */
 export class Words {
-  readonly start: Place
+  readonly start: Position
   readonly #all: readonly Word[]
   #next = 0
 
-  constructor(all: readonly Word[], start: Place) {
+  constructor(all: readonly Word[], start: Position) {
     this.#all = all
     this.start = start
   }
@@ -67,7 +67,7 @@ export class Words {
     return this.#next < this.#all.length
   }
 
-  get place(): Place {
+  get position(): Position {
     return this.#all[this.#next] ?? this.#all.at(-1) ?? this.start
   }
 
@@ -116,7 +116,7 @@ export class Words {
       isSecretName(name) ? `${name}=***` : all,
     )
     const found = word && masked(word).slice(0, 60)
-    throw new NotUnderstood(this.place, `expected ${what}${found === undefined ? '' : `, found "${found}"`}`)
+    throw new ParseError(this.position, `expected ${what}${found === undefined ? '' : `, found "${found}"`}`)
   }
 }
 
