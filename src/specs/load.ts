@@ -12,7 +12,7 @@ import { aliasedUse, libraryFiles, libraryModules, meanings } from '../lang/libr
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideServices } from './externs/services.ts'
-import { provideExterns } from './externs/words.ts'
+import { provideExterns } from './externs/machines.ts'
 import { generatedMachines } from './generated.ts'
 import { isSpecFile, packageRoot, shippedFolder, specFolder } from './project.ts'
 import { cachedParse } from './trees.ts'

@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../core/machine.ts'
 import type { Stack } from '../core/stack.ts'
-import { provideExterns } from './externs/words.ts'
+import { provideExterns } from './externs/machines.ts'
 import { generatedMachines } from './generated.ts'
 
 /** The stack of `spec/corosync/stacks.mu`, lowest first. A test checks that the two agree. */

@@ -9,7 +9,7 @@ import { addNamespace, missingForNamespaces, namespaceName, removeNamespace } fr
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { bursts, type Listener, listeners } from './layout.ts'
-import { TestCluster } from './stage.ts'
+import { TestCluster } from './cluster.ts'
 
 const suite = 'listeners'
 const maxGrowthMb = 50

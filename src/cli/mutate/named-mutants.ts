@@ -8,7 +8,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
 import { simulationRun } from '../../simulate/model/runs.ts'
-import { provideExterns } from '../../specs/externs/words.ts'
+import { provideExterns } from '../../specs/externs/machines.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 
 /** After this many states the search gives way to seeded random walks. A mutant that they miss too has survived. */

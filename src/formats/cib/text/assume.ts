@@ -3,8 +3,8 @@ import { readRole } from '../data-types.ts'
 import { mayHold } from '../defects.ts'
 import { type Draft, top } from './draft.ts'
 import type { Position } from './lines.ts'
-import { append, descendants, type DraftElement, pairsAt, element, section, valuesIn } from './parts.ts'
-import { fitToStatus } from './shown.ts'
+import { append, descendants, type DraftElement, pairsAt, element, section, valuesIn } from './elements.ts'
+import { fitToStatus } from './fit-to-status.ts'
 import type { Status } from './status.ts'
 
 /** Fills in missing configuration with common, sound values, so that findings come from the posted text and not from its gaps. */

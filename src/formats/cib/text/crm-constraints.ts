@@ -1,4 +1,4 @@
-import { type Attributes, append, type DraftElement, element } from './parts.ts'
+import { type Attributes, append, type DraftElement, element } from './elements.ts'
 import { readRule } from './rules.ts'
 import { actions, capitalised, ParseError, roles, scoreOf, scores, type Words } from './words.ts'
 

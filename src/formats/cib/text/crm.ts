@@ -2,7 +2,7 @@ import { readXml } from '../xml.ts'
 import { crmConstraints, crmRule } from './crm-constraints.ts'
 import type { Draft } from './draft.ts'
 import type { Position } from './lines.ts'
-import { append, descendants, nvpair, operation, type DraftElement, element, readAgent, section } from './parts.ts'
+import { append, descendants, nvpair, operation, type DraftElement, element, readAgent, section } from './elements.ts'
 import { entry, identifier, ParseError, scoreOf, type Words } from './words.ts'
 
 type Read = (words: Words, draft: Draft) => void

@@ -1,6 +1,6 @@
 import { mayHold } from '../defects.ts'
 import type { Position } from './lines.ts'
-import { type Attributes, append, descendants, nvpair, type DraftElement, pairsAt, element, section } from './parts.ts'
+import { type Attributes, append, descendants, nvpair, type DraftElement, pairsAt, element, section } from './elements.ts'
 import { ParseError, type Pair } from './words.ts'
 
 export const top: Position = { line: 1, column: 1 }

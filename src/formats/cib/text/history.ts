@@ -4,7 +4,7 @@ import { within } from '../xml.ts'
 import { remotesOf } from './assume.ts'
 import { type Draft, top } from './draft.ts'
 import type { Position } from './lines.ts'
-import { type Attributes, nvpair, type DraftElement, pairsAt, element, valuesIn } from './parts.ts'
+import { type Attributes, nvpair, type DraftElement, pairsAt, element, valuesIn } from './elements.ts'
 import type { Active, Failure, Status } from './status.ts'
 
 /** The state of one primitive on one node. */

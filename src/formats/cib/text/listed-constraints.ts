@@ -1,7 +1,7 @@
 import type { Draft } from './draft.ts'
 import type { Statement } from './lines.ts'
 import type { Labelled } from './listed-resources.ts'
-import { type Attributes, append, type DraftElement, element } from './parts.ts'
+import { type Attributes, append, type DraftElement, element } from './elements.ts'
 import { colocation, order, ticket, withSets } from './pcs-constraints.ts'
 import { ParseError, roles, type Words, wordsAt } from './words.ts'
 

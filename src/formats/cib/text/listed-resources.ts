@@ -2,7 +2,7 @@ import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
 import type { Statement } from './lines.ts'
 import type { Nesting } from './nesting.ts'
-import { append, nvpair, operation, type DraftElement, element, section } from './parts.ts'
+import { append, nvpair, operation, type DraftElement, element, section } from './elements.ts'
 import { entry, type Words, wordsAt } from './words.ts'
 
 /** A line of a listing: the label before its colon, and the words after it. */

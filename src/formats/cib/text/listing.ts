@@ -4,7 +4,7 @@ import type { Statement } from './lines.ts'
 import { kindOfListed, ListedConstraints, optionWords } from './listed-constraints.ts'
 import { beginsResource, type Labelled, listedResource, listedSet } from './listed-resources.ts'
 import { Nesting } from './nesting.ts'
-import { append, type DraftElement, pairsAt, element, section } from './parts.ts'
+import { append, type DraftElement, pairsAt, element, section } from './elements.ts'
 import { readExpression } from './rules.ts'
 import { entry, identifier, type Pair, Words, wordsOf } from './words.ts'
 

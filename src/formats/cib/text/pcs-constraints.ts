@@ -1,5 +1,5 @@
 import type { Draft } from './draft.ts'
-import { type Attributes, append, type DraftElement, element } from './parts.ts'
+import { type Attributes, append, type DraftElement, element } from './elements.ts'
 import { readRule } from './rules.ts'
 import { actions, capitalised, identifier, roles, scoreOf, scores, type Words, wordsAt } from './words.ts'
 

@@ -1,7 +1,7 @@
 import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
 import type { Position } from './lines.ts'
-import { type Attributes, operation, type DraftElement, element, readAgent, section } from './parts.ts'
+import { type Attributes, operation, type DraftElement, element, readAgent, section } from './elements.ts'
 import { identifier, ParseError, type Words } from './words.ts'
 
 /** `flags` are the `--options` of the line, wherever they stand. */

@@ -7,7 +7,7 @@ import { Draft, top } from './draft.ts'
 import { statusSection } from './history.ts'
 import { crmKeyword, type Position, type Statement, statementsOf } from './lines.ts'
 import { Listing } from './listing.ts'
-import { assignIds, type DraftElement, element, section, valuesIn } from './parts.ts'
+import { assignIds, type DraftElement, element, section, valuesIn } from './elements.ts'
 import { type Status, StatusReader } from './status.ts'
 import { ParseError, type Word, Words, wordsOf } from './words.ts'
 

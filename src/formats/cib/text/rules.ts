@@ -1,4 +1,4 @@
-import { type Attributes, type DraftElement, element } from './parts.ts'
+import { type Attributes, type DraftElement, element } from './elements.ts'
 import type { Words } from './words.ts'
 
 const maxDepth = 16

@@ -2,7 +2,7 @@ import { readMs } from '../data-types.ts'
 import type { Draft } from './draft.ts'
 import type { Position, Statement } from './lines.ts'
 import { Nesting } from './nesting.ts'
-import { agentOf, type DraftElement, pairsAt, element } from './parts.ts'
+import { agentOf, type DraftElement, pairsAt, element } from './elements.ts'
 import { namesIn, statusLine } from './status-lines.ts'
 import { entry, ParseError } from './words.ts'
 

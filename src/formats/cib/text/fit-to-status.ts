@@ -1,5 +1,5 @@
 import { type Draft, top } from './draft.ts'
-import { type DraftElement, section, valuesIn } from './parts.ts'
+import { type DraftElement, section, valuesIn } from './elements.ts'
 import type { Active, Status } from './status.ts'
 
 /** For resources that only a status names, sets the options that make Pacemaker leave them as shown. */
