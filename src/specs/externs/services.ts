@@ -61,12 +61,10 @@ function encoded(payload: Any): string {
   switch (payload.kind) {
     case 'NodeInfo':
       return service({
-        ...{
-          kind: 'VotequorumNodeInfo',
-          nodeid: payload.about ?? 0,
-          votes: payload.votes,
-          expectedVotes: payload.expected,
-        },
+        kind: 'VotequorumNodeInfo',
+        nodeid: payload.about ?? 0,
+        votes: payload.votes,
+        expectedVotes: payload.expected,
         flags: flagsOf(payload.flags),
       })
     case 'Reconfigure': {

@@ -23,9 +23,14 @@ const view = fc.record({ id, members, joined: nodes, left: nodes }).map(one => r
 const memory = fc.record({ view: id, members: nodes, included: fc.boolean() }).map(one => rec(one))
 const report = fc
   .record({
-    ...{ at: stamp, incarnation: counted, standing: fc.constantFrom('Clean', 'Active', 'Evicted', 'Left') },
-    ...{ view: fc.option(view), company: nodes, memory: fc.option(memory) },
-    ...{ quorate: fc.boolean(), steady: fc.boolean() },
+    at: stamp,
+    incarnation: counted,
+    standing: fc.constantFrom('Clean', 'Active', 'Evicted', 'Left'),
+    view: fc.option(view),
+    company: nodes,
+    memory: fc.option(memory),
+    quorate: fc.boolean(),
+    steady: fc.boolean(),
   })
   .map(one => rec(one))
 const message: fc.Arbitrary<Value> = fc.oneof(

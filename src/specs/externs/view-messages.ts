@@ -162,8 +162,14 @@ function report(from: PackedReader): Rec {
   if (flags > allBits) throw new Malformed('other flags', standingAt + 1)
   const has = (bit: number) => (flags & bit) !== 0
   return rec({
-    ...{ at, incarnation, standing, view: has(bits.view) ? view(from) : null, company: nodes(from) },
-    ...{ memory: has(bits.memory) ? memory(from) : null, quorate: has(bits.quorate), steady: has(bits.steady) },
+    at,
+    incarnation,
+    standing,
+    view: has(bits.view) ? view(from) : null,
+    company: nodes(from),
+    memory: has(bits.memory) ? memory(from) : null,
+    quorate: has(bits.quorate),
+    steady: has(bits.steady),
   })
 }
 
