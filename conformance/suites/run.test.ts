@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { apart } from './apart.ts'
+import { runInChild } from './child-process.ts'
 import { run } from './run.ts'
 
 let corpus: string
@@ -70,7 +70,7 @@ describe('the conformance suites', () => {
 
   it('give the same results in a child process', async () => {
     const { text } = await suite(['quorum-table', 'vqsim'], { corpus, json: true })
-    expect(await apart(['vqsim', 'quorum-table'], { corpus })).toEqual(JSON.parse(text()).suites)
+    expect(await runInChild(['vqsim', 'quorum-table'], { corpus })).toEqual(JSON.parse(text()).suites)
   })
 
   it('can be limited to those with or without daemons', async () => {

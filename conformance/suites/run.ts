@@ -4,7 +4,7 @@ import path from 'node:path'
 import pc from 'picocolors'
 import { packageRoot } from '../../src/specs/load.ts'
 import { agents } from './agents/suite.ts'
-import { apart } from './apart.ts'
+import { runInChild } from './child-process.ts'
 import { boothConf } from './booth/conf-suite.ts'
 import { ticketsLive } from './booth/live-suite.ts'
 import { knetCaptures } from './captures/knet-suite.ts'
@@ -184,7 +184,7 @@ async function resultsOf(names: readonly string[], options: SuiteOptions): Promi
   const waiting = names.filter(name => daemons.includes(name))
   const computing = names.filter(name => !daemons.includes(name))
   if (waiting.length === 0 || computing.length === 0 || availableParallelism() < 2) return runSerially(names, options)
-  const [waited, computed] = await Promise.all([runSerially(waiting, options), apart(computing, options)])
+  const [waited, computed] = await Promise.all([runSerially(waiting, options), runInChild(computing, options)])
   const found = new Map([...waiting, ...computing].map((name, i) => [name, [...waited, ...computed][i] as SuiteResult]))
   return names.map(name => found.get(name) as SuiteResult)
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import type { SuiteOptions, SuiteResult } from './suite.ts'
 
 /** Runs suites in a child process and returns their results. Throws if the process ends without a report. */
-export async function apart(names: readonly string[], { corpus }: SuiteOptions): Promise<readonly SuiteResult[]> {
+export async function runInChild(names: readonly string[], { corpus }: SuiteOptions): Promise<readonly SuiteResult[]> {
   const main = fileURLToPath(new URL('../main.js', import.meta.url))
   const env = { ...process.env, ...(corpus !== undefined && { MUSTER_CORPUS: corpus }) }
   const child = spawn(process.execPath, [main, ...names, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] })
