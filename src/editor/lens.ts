@@ -9,9 +9,9 @@ import { rangeOf, type Workspace } from './workspace.ts'
 /** Its arguments are the URI of a document and the name of a model in it. */
 export const checkCommand = 'muster.checkModel'
 
-/** "check this model" above each model that can be explored. */
+/** Offers "check this model" above each model that can be explored. */
 export function serveLenses(connection: Connection, workspace: Workspace, showsDocuments: () => boolean): void {
-  const tell = (type: MessageType, message: string) =>
+  const showMessage = (type: MessageType, message: string) =>
     connection.sendNotification(ShowMessageNotification.type, { type, message })
   const modelsIn = async (uri: string) => {
     const found = await workspace.parsed(uri)
@@ -19,7 +19,7 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
     const models = found.analysis.program.modules.get(found.source.module)?.models ?? []
     return models.filter(model => !model.world.running).map(model => ({ ...found, model }))
   }
-  // A page stays for as long as the server: a browser may load it again.
+  // Counterexample pages are kept until the server exits, because a browser may reload them.
   const checks: { readonly folder: string; readonly stop: AbortController }[] = []
   process.once('exit', () => {
     for (const { folder, stop } of checks) {
@@ -37,7 +37,7 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
 
   connection.onExecuteCommand(async ({ arguments: [uri, name] = [] }, request) => {
     const found = (await modelsIn(String(uri))).find(one => one.model.name === name)
-    if (!found) return tell(MessageType.Error, `there is no model ${name} to check in ${uri}`)
+    if (!found) return showMessage(MessageType.Error, `there is no model ${name} to check in ${uri}`)
     checks.at(-1)?.stop.abort()
     const [folder, stop] = [mkdtempSync(path.join(tmpdir(), 'muster-check-')), new AbortController()]
     checks.push({ folder, stop })
@@ -51,6 +51,6 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
     const url = page && pathToFileURL(page).href
     const shown =
       url && showsDocuments() && (await connection.window.showDocument({ uri: url, external: true })).success
-    return tell(holds ? MessageType.Info : MessageType.Warning, url && !shown ? `${summary}; see ${url}` : summary)
+    return showMessage(holds ? MessageType.Info : MessageType.Warning, url && !shown ? `${summary}; see ${url}` : summary)
   })
 }

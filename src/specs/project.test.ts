@@ -48,8 +48,11 @@ describe('a project', () => {
     expect(program && [...modelsOf(program).keys()].sort()).toEqual(['RingRules', 'Three', 'Two'])
   })
 
-  test('is told in its own file of two machines with one name', async () => {
-    const { diagnostics } = await specsOf({ 'spec/a.mu': 'use muster/sync: Sync', 'spec/b.mu': 'machine Sync {}' })
+  test('gets the error for a duplicate machine name in its own file', async () => {
+    const { diagnostics } = await specsOf({
+      'spec/a.mu': 'use muster/totem/sync: Sync',
+      'spec/b.mu': 'machine Sync {}',
+    })
     expect(diagnostics.filter(one => one.severity === 'error')).toMatchObject([
       { code: 'MU021', file: expect.stringMatching(/\/spec\/b\.mu$/) },
     ])

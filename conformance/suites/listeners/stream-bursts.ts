@@ -5,7 +5,7 @@ import type { Random } from '../../../src/core/random.ts'
 import { type Burst, members } from './layout.ts'
 import type { Target } from './targets.ts'
 
-/** Clients at a time. Each connects again when its connection ends. The slow ones outnumber every limit on connections. */
+/** The number of concurrent clients. Each reconnects when its connection ends. The slow ones exceed every limit on connections. */
 const clients: Readonly<Record<Burst, number>> = { valid: 16, pipelined: 60, slow: 600, malformed: 32 }
 const pipeline = { requests: 2000, bytes: 2 ** 20 }
 const longestJunk = 8 * 2 ** 20
@@ -48,11 +48,11 @@ export async function streamBurst(target: Target, burst: Burst, ms: number, r: R
   }
 
   async function client(number: number): Promise<void> {
-    const ways =
+    const connectors =
       burst === 'slow' || burst === 'malformed' ? [target.connect, ...(target.others ?? [])] : [target.connect]
     while (performance.now() < end) {
       const socket = r
-        .pick(ways)()
+        .pick(connectors)()
         .on('error', () => undefined)
       let connected = false
       socket.once('connect', () => (connected = true))

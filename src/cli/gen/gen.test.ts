@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { loadSpecs, packageRoot } from '../../specs/load.ts'
-import { brought, driftOf } from './gen.ts'
+import { synchronise, driftOf } from './gen.ts'
 import { run as runTla } from './tla.ts'
 
 const { program } = await loadSpecs()
@@ -22,13 +22,13 @@ afterEach(() => {
 })
 
 describe('muster gen', () => {
-  test('gen/ is in step with spec/, and each file says where it is from', () => {
+  test('gen/ is in step with spec/, and each file names its source', () => {
     expect(driftOf(path.join(packageRoot(), 'gen'), files)).toEqual([])
     expect([...files.values()].every(isGenerated)).toBe(true)
   })
 
-  test('writes everything once, finds what was edited, missing or left over, and leaves alone what is not ours', () => {
-    expect(brought(folder, files, false)).toBe(0)
+  test('writes everything once, finds what was edited, missing or left over, and keeps handwritten files', () => {
+    expect(synchronise(folder, files, false)).toBe(0)
     const text = readFileSync(path.join(folder, 'totem/types.ts'), 'utf8')
     expect(readFileSync(path.join(folder, 'examples/raft.ts'), 'utf8')).toContain('export const Raft')
     writeFileSync(path.join(folder, 'totem/types.ts'), `${text}// a word\n`)
@@ -41,16 +41,16 @@ describe('muster gen', () => {
       { file: 'totem/types.ts', how: 'changed' },
       { file: 'votequorum.md', how: 'missing' },
     ])
-    expect(brought(folder, files, true)).toBe(1)
-    expect(brought(folder, files, false)).toBe(0)
+    expect(synchronise(folder, files, true)).toBe(1)
+    expect(synchronise(folder, files, false)).toBe(0)
     expect(driftOf(folder, files)).toEqual([])
     expect(readFileSync(path.join(folder, 'notes.md'), 'utf8')).toBe('# Notes\n')
     vi.mocked(process.stdout.write).mockClear()
-    expect(brought(folder, files, false)).toBe(0)
+    expect(synchronise(folder, files, false)).toBe(0)
     expect(process.stdout.write).not.toHaveBeenCalled()
   })
 
-  test('--tla writes a model for TLC, and says which model there is not', async () => {
+  test('--tla writes a model for TLC, and reports an unknown model', async () => {
     expect(await runTla('PairSplit', folder)).toBe(0)
     expect(readFileSync(path.join(folder, 'PairSplit.tla'), 'utf8')).toContain('MODULE PairSplit')
     expect(readFileSync(path.join(folder, 'PairSplit.cfg'), 'utf8')).toContain('INVARIANT oneQuorate')

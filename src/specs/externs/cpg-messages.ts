@@ -5,15 +5,15 @@ import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
 /** CONFCHG_CPG_REASON_… of cpg.c, by their names in `spec/totem/types.mu`. */
 const reasons = ['', 'ByJoin', 'ByLeave', 'NodeDown', 'NodeUp', 'ProcDown']
 /** LIBCPG_PARTIAL_…. */
-const places = ['', 'FirstFragment', 'NextFragment', 'LastFragment']
+const fragmentTypes = ['', 'FirstFragment', 'NextFragment', 'LastFragment']
 
 // biome-ignore lint/suspicious/noExplicitAny: a payload of the spec
 type Any = Rec & Record<string, any>
 
-/** Nobody reads who sent a multicast of CPG from here: the ring says it. */
+/** The source field is left zero, because receivers get the sender from the ring. */
 const source = { nodeid: 0, conn: 0n }
 
-/** A payload of process groups (`spec/totem/types.mu`) as corosync's message. Throws `TypeError` for a payload that is none. */
+/** Converts a CPG payload (`spec/totem/types.mu`) to corosync's message. Throws `TypeError` for any other payload. */
 export function cpgMessage(payload: Any): ServiceMessage {
   const { kind, group, pid } = payload
   switch (kind) {
@@ -32,7 +32,7 @@ export function cpgMessage(payload: Any): ServiceMessage {
     case 'GroupMcast':
       return { kind: 'CpgMcast', group, pid, source, data: bytesOfLatin1(payload.body) }
     case 'GroupFragmentOf': {
-      const [msglen, type] = [payload.whole, places.indexOf(payload.place)]
+      const [msglen, type] = [payload.whole, fragmentTypes.indexOf(payload.place)]
       return { kind: 'CpgPartialMcast', group, msglen, pid, type, source, data: bytesOfLatin1(payload.body) }
     }
     default:
@@ -40,7 +40,7 @@ export function cpgMessage(payload: Any): ServiceMessage {
   }
 }
 
-/** What a message of process groups says: one payload, or nothing when it is none, or of a kind of leave or place that is not known. */
+/** Converts a CPG message to one payload. Other messages, and unknown leave reasons or fragment types, yield none. */
 export function cpgPayloads(message: ServiceMessage): Value[] {
   switch (message.kind) {
     case 'CpgProcJoin':
@@ -59,10 +59,10 @@ export function cpgPayloads(message: ServiceMessage): Value[] {
         }),
       ]
     case 'CpgMcast':
-      return [rec({ kind: 'GroupMcast', ...spoken(message) })]
+      return [rec({ kind: 'GroupMcast', ...multicastFields(message) })]
     case 'CpgPartialMcast': {
-      const place = places[message.type]
-      const { group, pid, body, size } = spoken(message)
+      const place = fragmentTypes[message.type]
+      const { group, pid, body, size } = multicastFields(message)
       return place ? [rec({ kind: 'GroupFragment', group, pid, place, body, size })] : []
     }
     default:
@@ -70,6 +70,6 @@ export function cpgPayloads(message: ServiceMessage): Value[] {
   }
 }
 
-function spoken({ group, pid, data }: { readonly group: string; readonly pid: number; readonly data: Uint8Array }) {
+function multicastFields({ group, pid, data }: { readonly group: string; readonly pid: number; readonly data: Uint8Array }) {
   return { group, pid, body: latin1(data), size: data.byteLength }
 }

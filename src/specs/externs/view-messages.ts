@@ -4,11 +4,11 @@ import type { CpgMcast } from '../../formats/totem/messages.ts'
 import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
 
 /**
- * Groups with views (`spec/groups/views.mu`) speak as multicasts to a closed process group with this before their name: corosync puts
- * them into its order as it does any other, and since nobody is in that group, hands them to no client.
+ * Groups with views (`spec/groups/views.mu`) multicast to a CPG group whose name has this prefix. corosync orders these messages
+ * like any other, but delivers them to no client, because the group has no members.
  */
 export const viewPrefix = 'muster-views:'
-/** So many bytes are left for the name: the field has 128, one of them for the end. */
+/** The bytes that remain for the name: the field has 128, one of them for the NUL. */
 export const longestViewGroup = 127 - viewPrefix.length
 
 // biome-ignore lint/suspicious/noExplicitAny: messages of the spec
@@ -37,18 +37,18 @@ const bits = { quorate: 1, steady: 2, view: 4, memory: 8 } as const
 const allBits = 15
 
 const size = { head: 4, stamp: 16, id: 24, node: 4, entry: 12 } as const
-/** As many nodes as a ring may have. */
-const mostNodes = 384
-/** Nobody counts so far but by malice, and there sums would not be exact. */
-const mostCounted = 2 ** 48
+/** The maximum number of nodes in a ring. */
+const maxNodes = 384
+/** Only a forged counter gets this high. The limit keeps sums of counters exact. */
+const maxCounter = 2 ** 48
 
-/** What a filter says, as a message of process groups. Throws `Unsendable`, and nothing else, when a number does not fit. */
+/** Encodes a view filter's message as a CPG multicast. Throws `Unsendable` if a number does not fit. */
 export function viewMessage(group: string, message: Rec): CpgMcast {
   const data = encode(message as Any)
   return { kind: 'CpgMcast', group: viewPrefix + group, pid: 1, source: { nodeid: 0, conn: 0n }, data }
 }
 
-/** What a message to such a group says: one payload, or nothing when its bytes are none of a filter. */
+/** Decodes a multicast to such a group to one payload, or to none if its bytes are not a view filter's message. */
 export function viewPayloads({ group, data }: CpgMcast): Value[] {
   const read = reading(() => ({ message: decode(data) }))
   if ('refused' in read) return []
@@ -101,7 +101,7 @@ function putReport(to: PackedWriter, report: Any): PackedWriter {
     (memory ? bits.memory : 0)
   putStamp(to, report.at).sequence(report.incarnation).u8(standings.indexOf(report.standing)).u8(flags)
   if (view) {
-    putId(to, view.id).u16(within(view.members.size, 0, mostNodes))
+    putId(to, view.id).u16(within(view.members.size, 0, maxNodes))
     for (const [node, incarnation] of view.members as SortedMap<number, number>) to.u32(node).sequence(incarnation)
     putSet(putSet(to, view.joined), view.left)
   }
@@ -117,7 +117,7 @@ function putId(to: PackedWriter, { lineage, generation }: Any): PackedWriter {
   return putStamp(to, lineage).sequence(generation)
 }
 function putSet(to: PackedWriter, nodes: SortedSet<number>): PackedWriter {
-  to.u16(within(nodes.size, 0, mostNodes))
+  to.u16(within(nodes.size, 0, maxNodes))
   for (const node of nodes) to.u32(node)
   return to
 }
@@ -144,7 +144,7 @@ function fieldsOf(kind: (typeof kinds)[number], from: PackedReader): Readonly<Re
     case 'Named':
       return { at: stamp(from), winner: node(from) }
     case 'Leaves':
-      return { incarnation: counted(from) }
+      return { incarnation: counter(from) }
     case 'App':
       return { view: id(from), body: latin1(from.rest()) }
     default:
@@ -154,16 +154,22 @@ function fieldsOf(kind: (typeof kinds)[number], from: PackedReader): Readonly<Re
 
 function report(from: PackedReader): Rec {
   const at = stamp(from)
-  const incarnation = counted(from)
-  const place = from.offset
+  const incarnation = counter(from)
+  const standingAt = from.offset
   const standing = standings[from.u8()]
-  if (standing === undefined) throw new Malformed('another standing', place)
+  if (standing === undefined) throw new Malformed('another standing', standingAt)
   const flags = from.u8()
-  if (flags > allBits) throw new Malformed('other flags', place + 1)
+  if (flags > allBits) throw new Malformed('other flags', standingAt + 1)
   const has = (bit: number) => (flags & bit) !== 0
   return rec({
-    ...{ at, incarnation, standing, view: has(bits.view) ? view(from) : null, company: nodes(from) },
-    ...{ memory: has(bits.memory) ? memory(from) : null, quorate: has(bits.quorate), steady: has(bits.steady) },
+    at,
+    incarnation,
+    standing,
+    view: has(bits.view) ? view(from) : null,
+    company: nodes(from),
+    memory: has(bits.memory) ? memory(from) : null,
+    quorate: has(bits.quorate),
+    steady: has(bits.steady),
   })
 }
 
@@ -173,7 +179,7 @@ function view(from: PackedReader): Rec {
 
 function members(from: PackedReader): Value {
   const at = from.offset
-  const pairs = list(from, size.entry, () => [node(from), counted(from)] as const)
+  const pairs = list(from, size.entry, () => [node(from), counter(from)] as const)
   ascending(
     pairs.map(([one]) => one),
     at,
@@ -199,7 +205,7 @@ function nodes(from: PackedReader): Value {
 function list<T>(from: PackedReader, each: number, read: () => T): T[] {
   const at = from.offset
   const count = from.u16()
-  if (count > mostNodes) throw new Malformed('too many nodes', at)
+  if (count > maxNodes) throw new Malformed('too many nodes', at)
   return from.list(count, each, read)
 }
 
@@ -209,11 +215,11 @@ function ascending(all: readonly number[], at: number): void {
 
 function stamp(from: PackedReader): Rec {
   const rep = node(from)
-  const seq = counted(from)
+  const seq = counter(from)
   return rec({ ring: rec({ rep, seq }), round: from.u32() })
 }
 function id(from: PackedReader): Rec {
-  return rec({ lineage: stamp(from), generation: counted(from) })
+  return rec({ lineage: stamp(from), generation: counter(from) })
 }
 
 function node(from: PackedReader): number {
@@ -223,9 +229,9 @@ function node(from: PackedReader): number {
   return one
 }
 
-function counted(from: PackedReader): number {
+function counter(from: PackedReader): number {
   const at = from.offset
   const value = from.sequence()
-  if (value > mostCounted) throw new Malformed('count out of range', at)
+  if (value > maxCounter) throw new Malformed('count out of range', at)
   return value
 }

@@ -1,24 +1,24 @@
 import { withoutEscapes } from '../../ansi.ts'
 
 /** Line and column count from 1. */
-export interface Place {
+export interface Position {
   readonly line: number
   readonly column: number
 }
 
-/** A command, or a line of a listing, together with the lines that go on with it. */
-export interface Statement extends Place {
+/** A command, or a line of a listing, together with its continuation lines. */
+export interface Statement extends Position {
   text: string
   readonly indent: number
-  /** How many double quotes it has. */
+  /** The number of double quotes in `text`. */
   quotes: number
-  /** It was typed at a shell. */
+  /** Whether it follows a shell prompt. */
   readonly prompted: boolean
   /** Where each of its lines begins in `text`, and in the file. */
-  readonly pieces: (Place & { readonly offset: number })[]
+  readonly pieces: (Position & { readonly offset: number })[]
 }
 
-interface Line extends Place {
+interface Line extends Position {
   readonly text: string
   readonly indent: number
   readonly prompt: string
@@ -30,25 +30,25 @@ const tool = /^(?:sudo )?(?:\/usr\/s?bin\/)?(?:pcs|crm|crm_mon)(?:\s|$)/
 export const crmKeyword =
   /^(?:node|primitive|group|modgroup|clone|ms|master|bundle|rsc_template|location|coll?ocation|order|rsc_ticket|property|rsc_defaults|op_defaults|fencing_topology|tag|alert|xml)\s|^fencing_topology$/
 
-/** The statements of a text as it is posted: without quotation marks of mails, prompts and comments, wrapped lines joined. */
+/** Splits a posted text into statements. It drops the quoting of mails, prompts and comments, and joins wrapped lines. */
 export function statementsOf(text: string): readonly Statement[] {
   const statements: Statement[] = []
   const seen = new Set<string>()
   let before: Line | undefined
   for (const line of linesOf(text)) {
-    // Some mail programs put an empty line behind each.
+    // Some mail programs put an empty line after each line.
     if (line.text === '' && before?.text.endsWith('\\')) continue
     const last = statements.at(-1)
     const own = line.text.replace(/\\$/, '')
     const quotes = own.split(/(?<!\\)"/).length - 1
-    const place = { line: line.line, column: line.column }
-    if (last && before && goesOn(last, before, line, seen)) {
-      last.pieces.push({ ...place, offset: last.text.length + 1 })
+    const position = { line: line.line, column: line.column }
+    if (last && before && isContinuation(last, before, line, seen)) {
+      last.pieces.push({ ...position, offset: last.text.length + 1 })
       last.text += ` ${own}`
       last.quotes += quotes
     } else if (!isComment(line)) {
-      const pieces = [{ ...place, offset: 0 }]
-      statements.push({ ...place, text: own, quotes, indent: line.indent, prompted: line.prompt !== '', pieces })
+      const pieces = [{ ...position, offset: 0 }]
+      statements.push({ ...position, text: own, quotes, indent: line.indent, prompted: line.prompt !== '', pieces })
     }
     before = statements.at(-1)?.pieces.at(-1)?.line === line.line ? line : undefined
     for (const word of own.split(/[\s:]/)) seen.add(word)
@@ -62,7 +62,7 @@ function isComment({ text }: Line): boolean {
 
 function linesOf(text: string): readonly Line[] {
   const lines = text.split(/\r\n?|\n/).map(lineOf)
-  // `# pcs …` is root's prompt, unless other commands stand there without one: then it is a comment of a script.
+  // `# pcs …` has root's prompt. If other commands have no prompt, though, the text is a script and the line is a comment.
   const isScript = lines.some(one => one.prompt === '' && tool.test(one.text) && changes.test(one.text))
   return lines.map(one => {
     const [prompt = ''] = /^#\s*/.exec(one.text) ?? []
@@ -82,7 +82,7 @@ function lineOf(raw: string, at: number): Line {
     .replace(/[\u00a0\u2000-\u200b\u202f\ufeff]/g, ' ')
     .replace(/[“”″]/g, '"')
     .replace(/[‘’]/g, "'")
-    // GitHub draws this part of an agent's name.
+    // GitHub renders this part of an agent's name as an emoji.
     .replaceAll('\u{1f493}', ':heartbeat:')
     .trimEnd()
   const [lead = '', blanks = ''] = /^(?:> ?){0,9}(\s*)/.exec(plain) ?? []
@@ -92,16 +92,16 @@ function lineOf(raw: string, at: number): Line {
   return { text: plain.slice(from), indent, prompt, line: at + 1, column: from + 1 }
 }
 
-const mostPieces = 500
+const maxPieces = 500
 const pair = /^"?[\w$#.:-]+"?=/
-const joints =
+const continuationKeywords =
   /^(?:op|op_params|op_meta|meta|params|operations|attributes|utilization|rule|and|or|then|with|set|setoptions|promotable|(?:storage|port)-mapping|--[a-z][\w-]*)(?:\s|$)/
 const dangling =
   /(?:\s(?:then|with|set|setoptions|op|meta|params|Started|FAILED|-?inf:|Mandatory:|Optional:|pcs|--group)|\sthen (?:start|stop|promote|demote)|\swith (?:[Mm]aster|[Pp]romoted)|\(\w+:[^\s()]+\):|,)$/
 
-function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySet<string>): boolean {
+function isContinuation(statement: Statement, before: Line, line: Line, seen: ReadonlySet<string>): boolean {
   const { text } = line
-  if (text === '' || line.prompt !== '' || tool.test(text) || statement.pieces.length >= mostPieces) return false
+  if (text === '' || line.prompt !== '' || tool.test(text) || statement.pieces.length >= maxPieces) return false
   if (before.text.endsWith('\\')) return true
   const head = statement.text.slice(0, 200)
   if (/^(?:primitive \S+ \S+:|node \S+:) ?\S/.test(text)) return false
@@ -113,7 +113,7 @@ function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySe
     return true
   if (head.startsWith('Expression: date') && /^(?:[-+]?\d\d|to )/.test(text)) return true
   if (/^(?:then|with|setoptions)\s/.test(text)) return true
-  if (isCommand && (joints.test(text) || /^(?:clone|master)(?:$| \S+=| meta)/.test(text))) return true
+  if (isCommand && (continuationKeywords.test(text) || /^(?:clone|master)(?:$| \S+=| meta)/.test(text))) return true
   if (line.indent > 0 || crmKeyword.test(text) || isComment(line)) return false
   const words = text.split(/\s+/)
   // A mail program breaks a line only where the next word does not fit.
@@ -121,7 +121,7 @@ function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySe
   if (dangling.test(before.text.slice(-200))) return !/^[A-Z][a-z]+:/.test(text)
   const belongs = (word: string) =>
     /=|^[-+]?(?:inf|INFINITY|\d+):?$|^[\\()[\]]$|^(?:ocf|lsb|systemd|stonith):/.test(word) ||
-    joints.test(word) ||
+    continuationKeywords.test(word) ||
     seen.has(word.replace(/(?:-clone|-master)?(?::.*)?$/, '')) ||
     seen.has(word.split(':')[0] ?? '')
   return isCommand && words.every(belongs)

@@ -6,24 +6,24 @@ import { provideCibDeltas } from './cib-delta.ts'
 import { packedText, unpackText } from './packed.ts'
 import { provideShipped } from './provide.ts'
 
-/** Machines whose words ride on the ring as messages of a process group: the released module of each, and the signal with its words. */
+/** The machines that send their messages through a CPG group: the released module of each, and the signal that carries them. */
 const carriers: Readonly<Record<string, readonly [module: string, signal: string]>> = {
   ParentWords: ['satellite-nodes', 'Tell'],
   ControllerWords: ['cluster-nodes', 'Announce'],
 }
 
-/** Gives them what they ask of bytes (`extern` in their modules). Other machines ask for nothing. */
-export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
+/** Provides the extern functions that a machine needs: the codec of its messages, or the replicator's CIB deltas. */
+export function provideExterns({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
   const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
   if (name === 'Replicator' && cluster) provideCibDeltas(cluster)
   const [module, signal] = carriers[name] ?? []
-  const word: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
-  if (!word) return
+  const messageShape: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
+  if (!messageShape) return
   provideShipped({
-    [`${module}.written`]: (said: Value) => keysFirst(packedText(word, said)),
+    [`${module}.written`]: (message: Value) => keysFirst(packedText(messageShape, message)),
     [`${module}.read`]: (body: string) => {
-      const said = unpackText(word, keysInPlace(body))
-      return new List(said === undefined ? [] : [said])
+      const message = unpackText(messageShape, keysInPlace(body))
+      return new List(message === undefined ? [] : [message])
     },
     [`${module}.sizeOf`]: (body: string) => body.length,
     [`${module}.cut`]: (body: string, from: number, upTo: number) => body.slice(from, upTo),
