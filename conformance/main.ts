@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { keepSpecs } from '../src/specs/earlier.ts'
+import { archiveSpecs } from '../src/specs/earlier.ts'
 import { run, suites } from './suites/run.ts'
 
 const command = new Command('conformance')
@@ -13,7 +13,7 @@ const command = new Command('conformance')
   .option('--keep <date>', 'archive the specs of a release, so that later releases can check its traces')
   .action(async (names: string[], options) => {
     const write = (text: string) => void process.stdout.write(text)
-    if (options.keep) return write(`${await keepSpecs(options.keep)}\n`)
+    if (options.keep) return write(`${await archiveSpecs(options.keep)}\n`)
     process.exitCode = await run(names, { ...options, write, maySkip: process.env.MUSTER_MAY_SKIP?.split(',') })
   })
 await command.parseAsync()

@@ -54,7 +54,8 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
 }
 
 /** Within these nodes, the machines and signals of a stack may be named without a `use`. */
-const allowsStackNames = ({ kind }: Syntax) => kind === 'model' || kind === 'scenario' || kind === 'dot' || kind === 'part'
+const allowsStackNames = ({ kind }: Syntax) =>
+  kind === 'model' || kind === 'scenario' || kind === 'dot' || kind === 'part'
 
 /** This module, the other files of its machines, and all that they use, the nearest first. */
 function modulesFrom({ analysis, source }: Cursor): SourceTree[] {

@@ -51,6 +51,9 @@ export function serveLenses(connection: Connection, workspace: Workspace, showsD
     const url = page && pathToFileURL(page).href
     const shown =
       url && showsDocuments() && (await connection.window.showDocument({ uri: url, external: true })).success
-    return showMessage(holds ? MessageType.Info : MessageType.Warning, url && !shown ? `${summary}; see ${url}` : summary)
+    return showMessage(
+      holds ? MessageType.Info : MessageType.Warning,
+      url && !shown ? `${summary}; see ${url}` : summary,
+    )
   })
 }

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { libraries, link } from '../emit/link.ts'
 import { emitModule } from '../emit/module.ts'
-import { closure, loaded, packageRoot, readSources, shippedFolder } from '../specs/load.ts'
+import { closure, loadSources, packageRoot, readSources, shippedFolder } from '../specs/load.ts'
 import { actionsOf, type Decision } from './decide.ts'
 import { decided } from './testing/small-cib.ts'
 import { transitionCases } from './testing/transition-cases.ts'
@@ -27,7 +27,7 @@ test('each rule gives the transition in the table', async () => {
 test('the table notices when any stage of the scheduler is left out', async () => {
   const sources = readSources(shippedFolder())
   const name = 'policy/scheduler'
-  const { program } = await loaded(
+  const { program } = await loadSources(
     closure(
       sources,
       sources.filter(one => one.module === name),

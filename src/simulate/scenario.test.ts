@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { shipped } from '../runtime/testing/specs.ts'
-import { closure, linkMachines, loaded, readSources, shippedFolder } from '../specs/load.ts'
+import { closure, linkMachines, loadSources, readSources, shippedFolder } from '../specs/load.ts'
 import { thorough } from '../testing/random.ts'
 import { runScenario } from './scenario.ts'
 
@@ -21,7 +21,9 @@ const sources = readSources(shippedFolder())
 /** Plays scenarios over the shipped specs; each ends, or fails at a line of its own. */
 async function play(acts: string, head = 'on Three') {
   const text = `use corosync/models/nodes: Three\nuse models/conf: Conf\nuse models/evs: Evs2\n\nscenario "s" ${head} {\n${acts}\n}\n`
-  const { program, diagnostics } = await loaded(closure(sources, [{ module: 'scenarios/more', file: 'more.mu', text }]))
+  const { program, diagnostics } = await loadSources(
+    closure(sources, [{ module: 'scenarios/more', file: 'more.mu', text }]),
+  )
   if (!program) throw new Error(JSON.stringify(diagnostics.filter(one => one.severity === 'error')))
   const scenario = program.modules.get('scenarios/more')?.scenarios[0]
   if (!scenario) throw new Error('no scenario')

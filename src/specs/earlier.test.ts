@@ -7,7 +7,7 @@ import { parseAliases, shippedAliases } from '../lang/aliases.ts'
 import { elaborated } from '../lang/check-parsed.ts'
 import type { TProgram } from '../lang/typed.ts'
 import {
-  loaded,
+  loadSources,
   loadSpecs,
   modelsOf,
   packageRoot,
@@ -40,7 +40,7 @@ test('every name of the last release can still be used from its module', { timeo
       }
     }),
   )
-  const { diagnostics } = await loaded(withLibrary(users, archive))
+  const { diagnostics } = await loadSources(withLibrary(users, archive))
   expect(released.length).toBeGreaterThan(100)
   expect(diagnostics.filter(one => one.severity === 'error').map(one => one.message)).toEqual([])
 })
@@ -55,7 +55,7 @@ function exportsOf(file: string, read: (file: string) => string): string[] {
 }
 
 test('every export and model of the last release still exists', { timeout: minutes }, async () => {
-  const program = (await loaded(released)).program as TProgram
+  const program = (await loadSources(released)).program as TProgram
   const before = generatedFiles(program)
   const now = (file: string): string => readFileSync(path.join(packageRoot(), 'gen', file), 'utf8')
   const lost = released.flatMap(({ module }) => {

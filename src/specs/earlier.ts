@@ -39,7 +39,7 @@ export async function earlierSpecs(...asked: Parameters<typeof earlierRelease>):
 }
 
 /** Archives the specs of a folder, by default the shipped ones, as a release of this name. */
-export async function keepSpecs(name: string, folder?: string): Promise<string> {
+export async function archiveSpecs(name: string, folder?: string): Promise<string> {
   const { program, sources } = await loadPortable(folder)
   if (!program) throw new Error('the specs have errors: run muster check for details')
   const release: Release = {

@@ -4,7 +4,7 @@ import { bareTexts } from '../lang/elaborate/hash.ts'
 import { parse } from '../lang/parse.ts'
 import { thorough } from '../testing/random.ts'
 import { examplesFolder, loadModels, loadSpecs, machinesOf, modelsOf } from './load.ts'
-import { noModel } from './no-model.ts'
+import { unknownModelMessage } from './no-model.ts'
 
 const whole = await loadSpecs()
 if (!whole.program) throw new Error('the specs have errors')
@@ -64,10 +64,10 @@ describe('a syntax tree', () => {
 
 describe('an unknown model', () => {
   test('is answered with a similar name', () => {
-    expect(noModel('TwoFase3', models)).toBe('there is no model TwoFase3; did you mean TwoPhase3?')
+    expect(unknownModelMessage('TwoFase3', models)).toBe('there is no model TwoFase3; did you mean TwoPhase3?')
   })
   test('is answered with all models, wrapped for a terminal', () => {
-    const text = noModel('Nowhere', models)
+    const text = unknownModelMessage('Nowhere', models)
     for (const name of models.keys()) expect(text).toMatch(new RegExp(`\\b${name}\\b`))
     expect(Math.max(...text.split('\n').map(line => line.length))).toBeLessThanOrEqual(104)
   })

@@ -11,8 +11,8 @@ import { interpretMachine } from '../lang/interpret/machine.ts'
 import { aliasedUse, libraryFiles, libraryModules, meanings } from '../lang/library.ts'
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
-import { provideServices } from './externs/services.ts'
 import { provideExterns } from './externs/machines.ts'
+import { provideServices } from './externs/services.ts'
 import { generatedMachines } from './generated.ts'
 import { isSpecFile, packageRoot, shippedFolder, specFolder } from './project.ts'
 import { cachedParse } from './trees.ts'
@@ -66,12 +66,12 @@ function sourceOf(absolute: string, module: string, file: string): Source {
 
 /** The specs of a folder, parsed and checked: by default those of the project, or outside of one the shipped ones. */
 export async function loadSpecs(folder = specFolder(), more: readonly Source[] = []): Promise<Specs> {
-  return loaded(withLibrary([...readSources(folder), ...more], folder))
+  return loadSources(withLibrary([...readSources(folder), ...more], folder))
 }
 
 /** Loads specs for code generation. Their files are named `spec/…`, so that the output does not depend on the folder. */
 export async function loadPortable(folder = specFolder()): Promise<Specs> {
-  return loaded(withLibrary(readSources(folder, 'spec'), folder))
+  return loadSources(withLibrary(readSources(folder, 'spec'), folder))
 }
 
 /** Loads only the given modules and those that they use. */
@@ -80,7 +80,7 @@ export async function loadUsed(folder: string, ...from: readonly Source[]): Prom
 }
 
 async function loadClosure(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
-  const specs = await loaded(withLibrary(closure(all, roots), folder))
+  const specs = await loadSources(withLibrary(closure(all, roots), folder))
   const leavesModels = all.some(one => !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text))
   // The warning "happens in no model" is valid for the folder's files only if all its models were loaded.
   const needsAllModels = ({ code, file }: Diagnostic) => code === 'MU085' && all.some(one => one.file === file)
@@ -133,7 +133,7 @@ export function withLibrary(sources: readonly Source[], folder: string): readonl
 }
 
 /** Parses and checks exactly these sources. */
-export async function loaded(sources: readonly Source[]): Promise<Specs> {
+export async function loadSources(sources: readonly Source[]): Promise<Specs> {
   return { ...(await checked(sources)), sources }
 }
 
@@ -164,8 +164,7 @@ async function parsedAndChecked(sources: readonly Source[]): Promise<Checked> {
 
 /** The parser is loaded only if some file was not parsed before. */
 export async function parsedSource(one: Source): Promise<Source & Parsed> {
-  const known =
-    parsedFiles.get(one) ?? cachedParse(one) ?? (await import('../lang/parse.ts')).parse(one.text, one.file)
+  const known = parsedFiles.get(one) ?? cachedParse(one) ?? (await import('../lang/parse.ts')).parse(one.text, one.file)
   parsedFiles.set(one, known)
   return { ...one, ...known }
 }

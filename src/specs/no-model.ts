@@ -4,7 +4,7 @@ import type { TModel } from '../lang/typed.ts'
 const width = 100
 
 /** The message for an unknown model. It suggests a similar name, or else lists all models by module. */
-export function noModel(name: string, models: ReadonlyMap<string, TModel>): string {
+export function unknownModelMessage(name: string, models: ReadonlyMap<string, TModel>): string {
   const like = nearest(name, models.keys())
   if (like !== undefined) return `there is no model ${name}; did you mean ${like}?`
   const files = new Map<string, string[]>()

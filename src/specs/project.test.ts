@@ -6,7 +6,7 @@ import * as support from '../core/generated.ts'
 import { configureNode } from '../core/index.ts'
 import { generatedMachines, linkMachines, loadSpecs, machinesOf, modelsOf } from './load.ts'
 import { packageRoot, projectRoot } from './project.ts'
-import { folderWith, said } from './testing/folder.ts'
+import { folderWith, runCapturingOutput } from './testing/folder.ts'
 
 /** `types`, `Ring` and `Sync` are names of the library too, and votequorum uses their modules. */
 const overQuorum = {
@@ -62,7 +62,7 @@ describe('a project', () => {
 describe('muster gen in a project', () => {
   test('writes its modules alone, which import public entries', async () => {
     const root = folderWith(overQuorum)
-    await said(() => gen({ spec: path.join(root, 'spec') }))
+    await runCapturingOutput(() => gen({ spec: path.join(root, 'spec') }))
     expect(readdirSync(path.join(root, 'gen')).sort()).toEqual(['deep', 'sync.md', 'types.ts'])
     const text = readFileSync(path.join(root, 'gen/deep/own.ts'), 'utf8')
     const imports = [...text.matchAll(/^import (?:type )?\{([^}]*)\} from '(.*)'/gm)]
@@ -86,7 +86,7 @@ describe('muster gen in a project', () => {
         'spec/b.mu': 'use a: A signal B(a: A)',
         'tsconfig.app.json': comment + options,
       })
-      await said(() => gen({ spec: path.join(root, 'spec') }))
+      await runCapturingOutput(() => gen({ spec: path.join(root, 'spec') }))
       const text = readFileSync(path.join(root, 'gen/b.ts'), 'utf8')
       expect([text.includes('./a.ts'), text.includes('@ts-nocheck')]).toEqual([!comment, !comment])
     }
@@ -94,7 +94,7 @@ describe('muster gen in a project', () => {
 
   test('overwrites nothing that was written by hand', async () => {
     const root = folderWith({ 'spec/a.mu': 'signal A', 'gen/a.ts': 'mine' })
-    expect((await said(() => gen({ spec: path.join(root, 'spec') }))).code).toBe(4)
+    expect((await runCapturingOutput(() => gen({ spec: path.join(root, 'spec') }))).code).toBe(4)
     expect(readFileSync(path.join(root, 'gen/a.ts'), 'utf8')).toBe('mine')
   })
 })

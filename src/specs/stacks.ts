@@ -29,7 +29,7 @@ const resourceMachines = [
 
 /** The stacks of `spec/cluster/stacks.mu`: nodes that run resources, without and with satellites. */
 export const controllerMachines = [...corosyncMachines, ...resourceMachines]
-export const wholeMachines = [...parentMachines, ...resourceMachines]
+export const controllerParentMachines = [...parentMachines, ...resourceMachines]
 export const remoteMachines = [...satelliteMachines, 'RemoteExecutor', 'Executor']
 
 /**
@@ -47,7 +47,7 @@ export async function parentStack(): Promise<Stack> {
 
 /** The stack of a node that runs resources, with or without satellites. */
 export async function controllerStack(satellites: boolean, watchdog = false): Promise<Stack> {
-  const names = satellites ? wholeMachines : controllerMachines
+  const names = satellites ? controllerParentMachines : controllerMachines
   return stackOf(satellites ? 'CorosyncWhole' : 'CorosyncController', watchdog ? withWatchdog(names) : names)
 }
 

@@ -8,8 +8,8 @@ import { loadLibqb } from '../../../src/runtime/ipc/libqb.ts'
 import { addNamespace, missingForNamespaces, namespaceName, removeNamespace } from '../../lab/namespaces.ts'
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { bursts, type Listener, listeners } from './layout.ts'
 import { TestCluster } from './cluster.ts'
+import { bursts, type Listener, listeners } from './layout.ts'
 
 const suite = 'listeners'
 const maxGrowthMb = 50
@@ -85,7 +85,11 @@ async function play(group: readonly Listener[], run: Run): Promise<readonly Outc
   return outcomes
 }
 
-async function load(cluster: TestCluster, listener: Listener, { folder, namespace, burstMs, seed }: Run): Promise<Outcome> {
+async function load(
+  cluster: TestCluster,
+  listener: Listener,
+  { folder, namespace, burstMs, seed }: Run,
+): Promise<Outcome> {
   const lines: string[] = []
   const told: string[] = []
   const { growth, descriptors, stop } = cluster.watchUsage()

@@ -4,7 +4,7 @@ import { statsOf } from '../../formats/input/files.ts'
 import { isLibrary } from '../../lang/library.ts'
 import type { TModel, TScenario } from '../../lang/typed.ts'
 import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../specs/load.ts'
-import { noModel } from '../../specs/no-model.ts'
+import { unknownModelMessage } from '../../specs/no-model.ts'
 
 /** The models and scenarios that one call of `muster check` runs. */
 interface Selection {
@@ -37,7 +37,7 @@ export function selectModels(specs: Specs, { files, names, nightly, single }: Ta
   const unknown = names.find(name => !all.has(name))
   if (unknown !== undefined && statsOf(unknown)?.isFile())
     return `${unknown} is no spec, configuration or status that Muster knows; logs go to muster conform`
-  if (unknown !== undefined) return noModel(unknown, all)
+  if (unknown !== undefined) return unknownModelMessage(unknown, all)
   const named = names.map(name => all.get(name) as TModel)
   if (single && named.length > 0) return { models: named, scenarios: [], notes: [] }
   const modules = [...program.modules.entries()]

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { loadSpecs, packageRoot } from '../../specs/load.ts'
-import { synchronise, driftOf } from './gen.ts'
+import { driftOf, synchronise } from './gen.ts'
 import { run as runTla } from './tla.ts'
 
 const { program } = await loadSpecs()

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { tlaOf } from '../../emit/tla/of-model.ts'
 import { tlcConfig } from '../../emit/tla/tla.ts'
 import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
-import { noModel } from '../../specs/no-model.ts'
+import { unknownModelMessage } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'
 
 /**
@@ -19,7 +19,7 @@ export async function run(name: string, folder: string, spec?: string): Promise<
   const models = modelsOf(specs.program)
   const model = models.get(name)
   if (!model) {
-    process.stderr.write(`muster: ${noModel(name, models)}\n`)
+    process.stderr.write(`muster: ${unknownModelMessage(name, models)}\n`)
     return 4
   }
   const made = tlaOf(model, specs.program, await linkMachines(specs.program))

@@ -12,7 +12,7 @@ import { clearProgress, ink } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
 import type { Task } from '../../search/mpi/task.ts'
-import { linkMachines, loaded, loadSpecs, machinesOf, modelsOf, type Source } from '../../specs/load.ts'
+import { linkMachines, loadSources, loadSpecs, machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
@@ -47,7 +47,7 @@ interface NamedOutcome {
 const mutantsTask = {
   name: 'mutants',
   prepare: async ({ sources, models: names, states }: Trial) => {
-    const program = (await loaded(sources)).program as TProgram
+    const program = (await loadSources(sources)).program as TProgram
     const models = names.map(name => modelsOf(program).get(name) as TModel)
     const base = await reportsOf(program, models, states)
     return async (mutant: Mutant) => ({ mutant, ...(await checkMutant(mutant, sources, models, base, states)) })
@@ -58,7 +58,7 @@ const mutantsTask = {
 const namedTask: Task<readonly Source[], number, NamedOutcome> = {
   name: 'named mutants',
   prepare: async sources => {
-    const all = namedIn((await loaded(sources)).program as TProgram)
+    const all = namedIn((await loadSources(sources)).program as TProgram)
     return async index => namedOutcome(sources, all[index] as TMutant)
   },
 }
@@ -80,7 +80,8 @@ async function mutate(names: readonly string[], options: MutateOptions, leader?:
   const unknown = [...names].find(name => !machines.has(name))
   if (unknown !== undefined) return refuse(`unknown machine ${unknown}; available: ${[...machines.keys()].join(', ')}`)
   const unknownOperator = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
-  if (unknownOperator !== undefined) return refuse(`unknown mutation operator ${unknownOperator}; available: ${operators.join(', ')}`)
+  if (unknownOperator !== undefined)
+    return refuse(`unknown mutation operator ${unknownOperator}; available: ${operators.join(', ')}`)
   const stateLimit = options.maxStates ?? defaultMaxStates
   const results: Outcome[] = []
   for (const name of names) {
@@ -118,7 +119,12 @@ async function runSerially(machine: string, trial: Trial, mutants: readonly Muta
 }
 
 /** Selects the machine's models that have a pinned result, the smallest first. If there are none, it takes those of unknown size. */
-function modelsFor(program: TProgram, machine: string, wanted: readonly string[] | undefined, stateLimit: number): TModel[] {
+function modelsFor(
+  program: TProgram,
+  machine: string,
+  wanted: readonly string[] | undefined,
+  stateLimit: number,
+): TModel[] {
   const all = [...modelsOf(program).values()].filter(model =>
     model.groups.some(group => group.stack.machines.some(one => one.name === machine)),
   )
@@ -169,7 +175,8 @@ async function checkMutant(
     const killer = killedBy(before, after)
     if (killer !== undefined) return { fate: 'killed', by: `${model.name}: ${killer}` }
     if (after.verdict === 'incomplete') decided = false
-    if (after.distinct !== before.distinct || after.generated !== before.generated || after.depth !== before.depth) same = false
+    if (after.distinct !== before.distinct || after.generated !== before.generated || after.depth !== before.depth)
+      same = false
   }
   return { fate: !decided ? 'undecided' : same ? 'looks equivalent' : 'survived' }
 }

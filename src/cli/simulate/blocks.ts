@@ -9,7 +9,7 @@ import { drive } from '../../search/drive.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import type { Task } from '../../search/mpi/task.ts'
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
-import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
+import { linkMachines, loadSources, modelsOf, type Source } from '../../specs/load.ts'
 
 // Divides random walks and simulation runs among MPI ranks, in blocks of consecutive seeds. The merged result equals that of a single
 // process.
@@ -118,6 +118,6 @@ function stillOneSided(a: readonly OneSided[], b: readonly OneSided[]): OneSided
 }
 
 async function closedOf({ sources, model }: Simulated): Promise<ClosedModel> {
-  const program = (await loaded(sources)).program as TProgram
+  const program = (await loadSources(sources)).program as TProgram
   return close(modelsOf(program).get(model) as TModel, program, await linkMachines(program))
 }

@@ -12,7 +12,7 @@ import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
-import { noModel } from '../../specs/no-model.ts'
+import { unknownModelMessage } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
@@ -51,7 +51,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   const all = modelsOf(specs.program)
   const unknown = names.find(name => !all.has(name))
   if (names.length === 0) return refuse('no model given')
-  if (unknown !== undefined) return refuse(noModel(unknown, all))
+  if (unknown !== undefined) return refuse(unknownModelMessage(unknown, all))
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)
   const results: TimedSimulation[] = []

@@ -1,13 +1,13 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { templateFiles } from '../../project/template.ts'
-import { folderWith, said } from '../../specs/testing/folder.ts'
+import { folderWith, runCapturingOutput } from '../../specs/testing/folder.ts'
 import { run } from './project.ts'
 
 const lock = templateFiles('lock', '').get(path.join('spec', 'lock.mu')) as string
 
 function tested(text: string, more = {}) {
-  return said(() => run({ spec: path.join(folderWith({ 'spec/lock.mu': text, ...more }), 'spec') }))
+  return runCapturingOutput(() => run({ spec: path.join(folderWith({ 'spec/lock.mu': text, ...more }), 'spec') }))
 }
 
 test('the spec of a new project passes, without a warning', async () => {

@@ -9,7 +9,7 @@ import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { linkMachines, loadModels, machinesOf, modelsOf } from '../../specs/load.ts'
-import { noModel } from '../../specs/no-model.ts'
+import { unknownModelMessage } from '../../specs/no-model.ts'
 import { print } from '../../specs/problems.ts'
 import { messageOf, SetupError } from './errors.ts'
 import { type Externs, missingExterns, provideExterns } from './externs.ts'
@@ -92,7 +92,7 @@ async function read(name: string, folder: string | undefined): Promise<{ program
     throw new SetupError(`the specs have errors\n${print(errors, new Map(sources.map(one => [one.file, one.text])))}`)
   }
   const model = modelsOf(program).get(name)
-  if (!model) throw new SetupError(noModel(name, modelsOf(program)))
+  if (!model) throw new SetupError(unknownModelMessage(name, modelsOf(program)))
   return { program, model }
 }
 

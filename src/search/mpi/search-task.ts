@@ -7,7 +7,7 @@ import { maxOwners } from '../../explore/spread/route-text.ts'
 import type { CheckpointHead, Part } from '../../explore/spread/saved.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { count, growthText } from '../../report/check-text.ts'
-import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
+import { linkMachines, loadSources, modelsOf, type Source } from '../../specs/load.ts'
 import { type PartedCheckpoint, type Resumed, writeCheckpoint } from '../checkpoint-file.ts'
 import { compileLate } from '../compile-late.ts'
 import { drive, isEnding } from '../drive.ts'
@@ -33,7 +33,7 @@ const [firstLineMs, nextLineMs] = [2000, 10_000]
 export const searchTask: Task<readonly Source[], SearchJob, Searched> = {
   name: 'search',
   prepare: async (sources, context) => {
-    const program = (await loaded(sources)).program as TProgram
+    const program = (await loadSources(sources)).program as TProgram
     const machineOf = await linkMachines(program)
     return async ({ model: name, limits, resume }) => {
       const { ranks, memoryShares } = context

@@ -15,7 +15,7 @@ import { ticketNode } from '../../runtime/tickets/configure.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { nodeCib } from '../../runtime/tickets/node-cib.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
-import { controllerMachines, wholeMachines } from '../../specs/stacks.ts'
+import { controllerMachines, controllerParentMachines } from '../../specs/stacks.ts'
 import { agentsOf } from './agents.ts'
 import { type Connections, createConnections } from './connections.ts'
 import { simulatedReplication } from './replication.ts'
@@ -144,7 +144,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
   const isParent = world.satellites.length > 0 && machine.site === world.sites[0]
   const stack = isParent
-    ? { name: 'CorosyncWhole', machines: wholeMachines.map(spec) }
+    ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
   const node = nodeOrThrow(
     configureNode(stack, machine.nodeid, {

@@ -9,7 +9,7 @@ import { mutated } from '../../lang/mutate.ts'
 import type { TModule, TMutant } from '../../lang/typed.ts'
 import { memberMachines } from '../../runtime/tickets/configure.ts'
 import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../specs/load.ts'
-import { controllerStack, remoteMachines, wholeMachines } from '../../specs/stacks.ts'
+import { controllerParentMachines, controllerStack, remoteMachines } from '../../specs/stacks.ts'
 import type { Spec } from './daemons.ts'
 import { monitors } from './oracle.ts'
 import { satelliteMonitors } from './satellite-clients.ts'
@@ -31,7 +31,9 @@ export async function shippedSpec(): Promise<Spec> {
 export async function simulatedMutants(): Promise<TMutant[]> {
   const { program } = await loadSpecs(shippedFolder())
   const all = [...(program?.modules.values() ?? [])].flatMap(one => one.mutants)
-  return all.filter(one => [...memberMachines, ...wholeMachines, ...remoteMachines].includes(one.machine.name))
+  return all.filter(one =>
+    [...memberMachines, ...controllerParentMachines, ...remoteMachines].includes(one.machine.name),
+  )
 }
 
 /** Compiles the mutated module and links it with `gen/`, because the controller's scheduler is too slow in the interpreter. */

@@ -70,6 +70,14 @@ export function cpgPayloads(message: ServiceMessage): Value[] {
   }
 }
 
-function multicastFields({ group, pid, data }: { readonly group: string; readonly pid: number; readonly data: Uint8Array }) {
+function multicastFields({
+  group,
+  pid,
+  data,
+}: {
+  readonly group: string
+  readonly pid: number
+  readonly data: Uint8Array
+}) {
   return { group, pid, body: latin1(data), size: data.byteLength }
 }

@@ -15,7 +15,7 @@ export function folderWith(files: Readonly<Record<string, string>>): string {
 }
 
 /** Runs a command, and returns its exit code with its output on stdout and stderr. */
-export async function said(verb: () => Promise<number>): Promise<{ code: number; text: string }> {
+export async function runCapturingOutput(verb: () => Promise<number>): Promise<{ code: number; text: string }> {
   const chunks: unknown[] = []
   const spies = [process.stdout, process.stderr].map(stream =>
     vi.spyOn(stream, 'write').mockImplementation(chunk => chunks.push(chunk) > 0),

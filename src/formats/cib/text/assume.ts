@@ -2,9 +2,9 @@ import { nearest } from '../../nearest.ts'
 import { readRole } from '../data-types.ts'
 import { mayHold } from '../defects.ts'
 import { type Draft, top } from './draft.ts'
-import type { Position } from './lines.ts'
-import { append, descendants, type DraftElement, pairsAt, element, section, valuesIn } from './elements.ts'
+import { append, type DraftElement, descendants, element, pairsAt, section, valuesIn } from './elements.ts'
 import { fitToStatus } from './fit-to-status.ts'
+import type { Position } from './lines.ts'
 import type { Status } from './status.ts'
 
 /** Fills in missing configuration with common, sound values, so that findings come from the posted text and not from its gaps. */
@@ -24,7 +24,10 @@ function some(names: readonly (string | undefined)[]): string {
 }
 
 /** The resources that a constraint names, each with its role or action. */
-function operandsOf({ attributes: a, children }: DraftElement): readonly (readonly [string | undefined, string | undefined])[] {
+function operandsOf({
+  attributes: a,
+  children,
+}: DraftElement): readonly (readonly [string | undefined, string | undefined])[] {
   return [
     [a.rsc, a['rsc-role'] ?? a.role ?? children[0]?.attributes.role],
     [a['with-rsc'], a['with-rsc-role']],

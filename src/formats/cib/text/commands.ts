@@ -1,7 +1,7 @@
 import { addLevel, addTag, readCrm } from './crm.ts'
 import type { Draft } from './draft.ts'
+import { append, element, nvpair, pairsAt, section } from './elements.ts'
 import type { Position } from './lines.ts'
-import { append, nvpair, pairsAt, element, section } from './elements.ts'
 import { constraintCommands, rule } from './pcs-constraints.ts'
 import { type Command, create, metaCommand, resourceCommands } from './pcs-resources.ts'
 import { entry, identifier, ParseError, type Word, Words } from './words.ts'

@@ -1,8 +1,8 @@
 import { readXml } from '../xml.ts'
 import { crmConstraints, crmRule } from './crm-constraints.ts'
 import type { Draft } from './draft.ts'
+import { append, type DraftElement, descendants, element, nvpair, operation, readAgent, section } from './elements.ts'
 import type { Position } from './lines.ts'
-import { append, descendants, nvpair, operation, type DraftElement, element, readAgent, section } from './elements.ts'
 import { entry, identifier, ParseError, scoreOf, type Words } from './words.ts'
 
 type Read = (words: Words, draft: Draft) => void

@@ -1,7 +1,16 @@
 import { mayHold } from '../defects.ts'
+import {
+  type Attributes,
+  append,
+  type DraftElement,
+  descendants,
+  element,
+  nvpair,
+  pairsAt,
+  section,
+} from './elements.ts'
 import type { Position } from './lines.ts'
-import { type Attributes, append, descendants, nvpair, type DraftElement, pairsAt, element, section } from './elements.ts'
-import { ParseError, type Pair } from './words.ts'
+import { type Pair, ParseError } from './words.ts'
 
 export const top: Position = { line: 1, column: 1 }
 

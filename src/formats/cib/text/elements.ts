@@ -12,7 +12,12 @@ export interface DraftElement {
 
 export type Attributes = Readonly<Record<string, string | undefined>>
 
-export function element(name: string, { line, column }: Position, given: Attributes = {}, children: DraftElement[] = []): DraftElement {
+export function element(
+  name: string,
+  { line, column }: Position,
+  given: Attributes = {},
+  children: DraftElement[] = [],
+): DraftElement {
   const attributes = Object.fromEntries(
     Object.entries(given).filter((one): one is [string, string] => one[1] !== undefined),
   )

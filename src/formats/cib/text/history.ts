@@ -3,8 +3,8 @@ import { digestOf } from '../digest.ts'
 import { within } from '../xml.ts'
 import { remotesOf } from './assume.ts'
 import { type Draft, top } from './draft.ts'
+import { type Attributes, type DraftElement, element, nvpair, pairsAt, valuesIn } from './elements.ts'
 import type { Position } from './lines.ts'
-import { type Attributes, nvpair, type DraftElement, pairsAt, element, valuesIn } from './elements.ts'
 import type { Active, Failure, Status } from './status.ts'
 
 /** The state of one primitive on one node. */
@@ -58,7 +58,12 @@ function membership(state: string): Attributes {
   return { in_ccm: 'false', crmd: 'offline', join: 'down', expected: state.includes('unclean') ? 'member' : 'down' }
 }
 
-function statesOn(node: string, probed: readonly DraftElement[], draft: Draft, status: Status): ReadonlyMap<string, ResourceState> {
+function statesOn(
+  node: string,
+  probed: readonly DraftElement[],
+  draft: Draft,
+  status: Status,
+): ReadonlyMap<string, ResourceState> {
   const all = new Map<string, ResourceState>()
   const of = (primitive: DraftElement, instance = '') => {
     const name = `${primitive.attributes.id}${isUnique(primitive, draft) ? instance || ':0' : ''}`
@@ -136,7 +141,12 @@ function history(id: string, { primitive, active, failures }: ResourceState, dra
   )
   const recurring = { task: 'monitor', interval: intervalOf(monitor) }
   draft.spend(primitive, parameters.length + operations.length)
-  const record = (name: string, at: Position, call: number, { task, interval, code }: NonNullable<Failure['action']>) => {
+  const record = (
+    name: string,
+    at: Position,
+    call: number,
+    { task, interval, code }: NonNullable<Failure['action']>,
+  ) => {
     const op = operations.find(one => one.attributes.name === task && intervalOf(one) === interval)
     const timeout = interval > 0 ? [['CRM_meta_timeout', timeoutOf(op, draft)] as const] : []
     const digest = digestOf(new Map([...valuesIn(op, 'instance_attributes'), ...parameters, ...timeout]))

@@ -1,7 +1,7 @@
 import type { Draft } from './draft.ts'
+import { type Attributes, append, type DraftElement, element } from './elements.ts'
 import type { Statement } from './lines.ts'
 import type { Labelled } from './listed-resources.ts'
-import { type Attributes, append, type DraftElement, element } from './elements.ts'
 import { colocation, order, ticket, withSets } from './pcs-constraints.ts'
 import { ParseError, roles, type Words, wordsAt } from './words.ts'
 
@@ -61,7 +61,9 @@ export class ListedConstraints {
 
   #onNode(at: Statement, label: string, words: Words): void {
     const score = label === 'Disabled on' ? '-INFINITY' : 'INFINITY'
-    this.#add(element(this.kind, at, { ...this.#appliesTo(at), node: words.need('a node'), score, ...words.attributes() }))
+    this.#add(
+      element(this.kind, at, { ...this.#appliesTo(at), node: words.need('a node'), score, ...words.attributes() }),
+    )
   }
 
   #members(set: DraftElement, words: Words): void {

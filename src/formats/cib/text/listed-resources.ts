@@ -1,8 +1,8 @@
 import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
+import { append, type DraftElement, element, nvpair, operation, section } from './elements.ts'
 import type { Statement } from './lines.ts'
 import type { Nesting } from './nesting.ts'
-import { append, nvpair, operation, type DraftElement, element, section } from './elements.ts'
 import { entry, type Words, wordsAt } from './words.ts'
 
 /** A line of a listing: the label before its colon, and the words after it. */
@@ -38,7 +38,10 @@ export function listedResource(line: Labelled, nesting: Nesting, draft: Draft): 
   if (label === 'Description') one.attributes.description = words.all(/^/).join(' ')
   else if (/^(?:Docker|Podman|Rkt|Network|(?:Port|Storage) Mapping)$/.test(label))
     while (words.sees(/^[^=\s(]+=/))
-      addToBundle(one, element(label.toLowerCase().replace(' ', '-'), at, { ...words.attributes(), id: trailingId(words) }))
+      addToBundle(
+        one,
+        element(label.toLowerCase().replace(' ', '-'), at, { ...words.attributes(), id: trailingId(words) }),
+      )
   else if (label === 'Operations' || (label === '' && /^[a-z][\w-]*(?:: +\S+|:)? +[\w-]+=/.test(at.text)))
     operations(one, words)
   else return undefined

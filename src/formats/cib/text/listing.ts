@@ -1,10 +1,10 @@
 import { addLevel, addTag } from './crm.ts'
 import type { Draft } from './draft.ts'
+import { append, type DraftElement, element, pairsAt, section } from './elements.ts'
 import type { Statement } from './lines.ts'
 import { kindOfListed, ListedConstraints, optionWords } from './listed-constraints.ts'
 import { beginsResource, type Labelled, listedResource, listedSet } from './listed-resources.ts'
 import { Nesting } from './nesting.ts'
-import { append, type DraftElement, pairsAt, element, section } from './elements.ts'
 import { readExpression } from './rules.ts'
 import { entry, identifier, type Pair, Words, wordsOf } from './words.ts'
 

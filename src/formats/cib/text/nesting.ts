@@ -1,6 +1,6 @@
 import type { Draft } from './draft.ts'
-import type { Statement } from './lines.ts'
 import type { DraftElement } from './elements.ts'
+import type { Statement } from './lines.ts'
 
 interface Level {
   readonly resource: DraftElement

@@ -70,7 +70,9 @@ function location(words: Words, draft: Draft): void {
   const verb = words.need('prefers, avoids or rule', /^(?:prefers|avoids|rule)$/)
   if (verb === 'rule') {
     const { 'constraint-id': id, 'resource-discovery': discovery, ...options } = words.attributes()
-    draft.constrain(element('rsc_location', at, { id, ...appliesTo, 'resource-discovery': discovery }, [rule(words, options)]))
+    draft.constrain(
+      element('rsc_location', at, { id, ...appliesTo, 'resource-discovery': discovery }, [rule(words, options)]),
+    )
     return
   }
   do {
@@ -78,7 +80,8 @@ function location(words: Words, draft: Draft): void {
     const score = verb === 'prefers' ? scoreOf(given) : `-${scoreOf(given)}`.replace('--', '')
     draft.unconstrain(
       at,
-      ({ attributes: a }) => a.node === node && a.rsc === appliesTo.rsc && a['rsc-pattern'] === appliesTo['rsc-pattern'],
+      ({ attributes: a }) =>
+        a.node === node && a.rsc === appliesTo.rsc && a['rsc-pattern'] === appliesTo['rsc-pattern'],
     )
     draft.constrain(element('rsc_location', at, { ...appliesTo, node, score }))
   } while (words.more)

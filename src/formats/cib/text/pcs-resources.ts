@@ -1,7 +1,7 @@
 import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
+import { type Attributes, type DraftElement, element, operation, readAgent, section } from './elements.ts'
 import type { Position } from './lines.ts'
-import { type Attributes, operation, type DraftElement, element, readAgent, section } from './elements.ts'
 import { identifier, ParseError, type Words } from './words.ts'
 
 /** `flags` are the `--options` of the line, wherever they stand. */
@@ -64,7 +64,13 @@ function cloned(one: DraftElement, sort: string, words: Words, draft: Draft, giv
   return clone
 }
 
-function join(id: string, members: readonly DraftElement[], at: Position, draft: Draft, flags: ReadonlyMap<string, string>): void {
+function join(
+  id: string,
+  members: readonly DraftElement[],
+  at: Position,
+  draft: Draft,
+  flags: ReadonlyMap<string, string>,
+): void {
   const group = draft.resource(id, at, 'group')
   draft.defined.add(group)
   for (const one of members) draft.adopt(group, one, at)
@@ -77,8 +83,7 @@ function join(id: string, members: readonly DraftElement[], at: Position, draft:
 }
 
 function dissolve(parent: DraftElement, members: readonly DraftElement[], at: Position, draft: Draft): void {
-  if (parent.name === 'primitive')
-    throw new ParseError(at, `the text does not show what is in ${parent.attributes.id}`)
+  if (parent.name === 'primitive') throw new ParseError(at, `the text does not show what is in ${parent.attributes.id}`)
   for (const one of members.length > 0 ? members : draft.membersOf(parent)) draft.release(one, at)
   if (draft.membersOf(parent).length === 0) draft.remove(parent, at)
 }

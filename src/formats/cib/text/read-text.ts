@@ -4,10 +4,10 @@ import { complete } from './assume.ts'
 import { readCommand } from './commands.ts'
 import { readCrm, readCrmXml } from './crm.ts'
 import { Draft, top } from './draft.ts'
+import { assignIds, type DraftElement, element, section, valuesIn } from './elements.ts'
 import { statusSection } from './history.ts'
 import { crmKeyword, type Position, type Statement, statementsOf } from './lines.ts'
 import { Listing } from './listing.ts'
-import { assignIds, type DraftElement, element, section, valuesIn } from './elements.ts'
 import { type Status, StatusReader } from './status.ts'
 import { ParseError, type Word, Words, wordsOf } from './words.ts'
 
@@ -66,12 +66,26 @@ export function readText(
     const root = cibOf(draft, status)
     const beyond = unread[limits.remarks]
     const diagnostics = [
-      ...unread.slice(0, limits.remarks).map(({ at, message }) => diagnostic('warning', 'CB008', at, `not parsed: ${message}`)),
+      ...unread
+        .slice(0, limits.remarks)
+        .map(({ at, message }) => diagnostic('warning', 'CB008', at, `not parsed: ${message}`)),
       ...(beyond
-        ? [diagnostic('warning', 'CB008', beyond.at, `not parsed: ${unread.length - limits.remarks} more lines from here on`)]
+        ? [
+            diagnostic(
+              'warning',
+              'CB008',
+              beyond.at,
+              `not parsed: ${unread.length - limits.remarks} more lines from here on`,
+            ),
+          ]
         : []),
       ...[...draft.misspelt].map(([one, meant]) => ({
-        ...diagnostic('warning', 'CB013', one, `${one.attributes.id} is named in a constraint but not defined; ${meant} is`),
+        ...diagnostic(
+          'warning',
+          'CB013',
+          one,
+          `${one.attributes.id} is named in a constraint but not defined; ${meant} is`,
+        ),
         hint: `write ${meant}, or add the definition of ${one.attributes.id}`,
       })),
       ...[...draft.assumptions].map(([what, at]) => diagnostic('warning', 'CB009', at, what)),

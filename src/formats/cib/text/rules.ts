@@ -57,7 +57,9 @@ export function readExpression(words: Words): DraftElement {
 function date(words: Words): DraftElement {
   const at = words.position
   if (words.take(/^(?:date[-_])?spec$/))
-    return element('date_expression', at, { operation: 'date_spec' }, [element('date_spec', at, words.attributes(calendar))])
+    return element('date_expression', at, { operation: 'date_spec' }, [
+      element('date_spec', at, words.attributes(calendar)),
+    ])
   const operation = words.need('lt, gt or in_range', /^(?:lt|gt|in|in_range)$/)
   // pcs prints a date, its time and its zone without quotation marks.
   const instant = () => words.all(/^(?:[-+]?\d|Z$)/).join(' ') || undefined

@@ -1,8 +1,8 @@
 import { readMs } from '../data-types.ts'
 import type { Draft } from './draft.ts'
+import { agentOf, type DraftElement, element, pairsAt } from './elements.ts'
 import type { Position, Statement } from './lines.ts'
 import { Nesting } from './nesting.ts'
-import { agentOf, type DraftElement, pairsAt, element } from './elements.ts'
 import { namesIn, statusLine } from './status-lines.ts'
 import { entry, ParseError } from './words.ts'
 
