@@ -22,13 +22,13 @@ import type {
 } from './typed.ts'
 
 /**
- * Finds the places that could distinguish nodes by their ids. A form passes only if `forms.ts` lists it as equivariant, or a
- * rule here shows that this use of it is. Branches that the configuration excludes are skipped. A place that is reported
- * may still be harmless.
+ * Symmetry analysis: finds the code that could distinguish nodes by their ids. A form passes only if `forms.ts` lists it as equivariant,
+ * or a rule here shows that this use of it is. Branches that the configuration excludes are skipped. The analysis is conservative:
+ * reported code may still be symmetric.
  */
 export class Alike {
   readonly found: Telling[] = []
-  /** Where machines put down the first of several nodes by id; told in `found` unless `choosing` was asked for. */
+  /** The assignments that choose a node by its id. If `machine` is called without `idle`, they are reported in `found` instead. */
   readonly chosen: Chosen[] = []
   readonly #fixed: (node: Value) => boolean
   readonly #ordered: boolean
@@ -38,15 +38,15 @@ export class Alike {
   #machine: TMachine | undefined
   #idle: ReadonlySet<string> | undefined
 
-  /** `fixed`: the nodes that are never exchanged. `ordered`: what is sent to one node arrives in the order sent. */
+  /** `fixed` selects the nodes that are never permuted. With `ordered`, messages to one node arrive in the order of sending. */
   constructor(fixed: (node: Value) => boolean, ordered: boolean) {
     this.#fixed = fixed
     this.#ordered = ordered
   }
 
   /**
-   * `comes`: whether the world ever gives it the input of a handler. With `idle`, fields that influence nothing, a machine
-   * may choose: what it chooses for such a field is passed over, and what for another is in `chosen`.
+   * Analyses the handlers whose input can occur (`canOccur`). `idle` lists the fields outside the cone of influence. If it is given, a
+   * choice by id is ignored for those fields, and recorded in `chosen` for the others.
    */
   machine(
     machine: TMachine,
@@ -223,7 +223,7 @@ export class Alike {
     this.#all([where, ...by, item])
   }
 
-  /** A generator whose order shows in the result. */
+  /** Checks a generator whose iteration order affects the result. */
   #sequence({ source, where, by }: TGenerator, span: Span): void {
     if (inOrder(source.type) || by.some(one => namesNodes(one.type))) this.#tell(span, 'sorts nodes')
     this.#all([source, where, ...by])
@@ -283,8 +283,8 @@ export class Alike {
   }
 
   /**
-   * Whether the rounds of a loop may be run in any order: each sends to its own node, writes under its own key, or adds
-   * something to a number or a set, and none reads what another writes.
+   * Whether the iterations of a loop commute: each sends to its own node, writes under its own key, or accumulates into a number or a
+   * set, and none reads a variable that another writes.
    */
   #commutes(loop: Extract<TStmt, { kind: 'for' }>): boolean {
     const isOwn = (expr: TExpr) => isElement(expr, loop)
@@ -320,7 +320,7 @@ export class Alike {
           const [step, ...rest] = stmt.path
           if (step?.kind === 'key' && isOwn(step.key)) return rest.length === 0 && !reads(stmt.value)
           const op = stmt.path.length === 0 ? gathers(stmt.target, stmt.value, reads) : undefined
-          // Terms of either sign may leave a range in one order only.
+          // With terms of both signs, a partial sum may exceed the range in some orders only.
           if (op === 'add' && hasRange(stmt.targetType) && !addsConstant(stmt.value)) return false
           const before = ops.get(nameOf(stmt.target)) ?? op
           if (op) ops.set(nameOf(stmt.target), op)
@@ -355,7 +355,7 @@ function addsConstant(sum: TExpr): boolean {
   return sum.kind === 'binary' && sum.right.kind === 'literal' && (sum.right.value as number) >= 0
 }
 
-/** `x := x + …`: the operator by which something is added to a number or a set, by whichever round first. */
+/** The operator of an accumulation such as `x := x + …`, provided that its right operand reads nothing that the loop writes. */
 function gathers(
   target: { readonly slot: string } | { readonly field: string },
   value: TExpr,
@@ -370,7 +370,7 @@ function gathers(
   return itself && !reads(right) ? op : undefined
 }
 
-/** Sets and maps are gone through in the order of their items or keys. */
+/** Whether the iteration order of a set or map depends on node ids. */
 function inOrder(type: Type): boolean {
   return (type.kind === 'set' && namesNodes(type)) || (type.kind === 'map' && namesNodes(type.key))
 }

@@ -2,8 +2,8 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Token } from './token.ts'
 
 /**
- * What the rules of the grammar make of their parts. nearley hands over nested arrays of tokens and nodes, with `null` for
- * an optional part that is absent; tokens and nodes alike have a `span`.
+ * Semantic actions of the grammar. nearley passes nested arrays of tokens and nodes, with `null` for an absent optional part. Both
+ * tokens and nodes have a `span`.
  */
 // biome-ignore lint/suspicious/noExplicitAny: the grammar's rules give each place its shape, and nearley forgets it
 type Part = any
@@ -16,7 +16,7 @@ export function spanOf(parts: Part): Span {
   return { ...first, end: (edge(parts, 'last') ?? first).end }
 }
 
-/** The brackets around an expression belong to what it is part of, not to itself. */
+/** Spans including parentheses. These count towards the span of the parent node, not of the expression itself. */
 const withBrackets = new WeakMap<object, Span>()
 
 export function inBrackets([open, inner, close]: Part): Part {
@@ -69,7 +69,7 @@ export function list(first: Part, rest: Part): Part[] {
   return [first, ...rest.map((pair: Part) => pair[1])]
 }
 
-/** What is at this place of an optional group, if the group is there. */
+/** The element at an index of an optional group, if the group is present. */
 export function maybe(group: Part, at: number): Part {
   return group === null ? undefined : group[at]
 }

@@ -5,7 +5,7 @@ import { isLibrary, linked } from './library.ts'
 import type { Parsed } from './parse.ts'
 import type { TProgram } from './typed.ts'
 
-// Apart from what parses: who knows what the files were parsed to need not load that.
+// This file is separate from `check.ts` so that callers with cached syntax trees need not load the parser.
 
 export interface Checked {
   /** Present when nothing is an error. */
@@ -20,7 +20,7 @@ export interface SpecFile {
   readonly text: string
 }
 
-/** What files were parsed to, for as long as somebody has them: programs with a mutant each share all files but one. */
+/** A cache of parse results. A mutated program shares its unchanged files with the original. */
 export const parsedFiles = new WeakMap<SpecFile, Parsed>()
 
 /** Checks files that were parsed, all together, as `check` does. */
@@ -31,7 +31,7 @@ export function checkParsed(parsed: readonly (SpecFile & Parsed)[]): Checked {
   return { program: diagnostics.some(one => one.severity === 'error') ? undefined : program, diagnostics }
 }
 
-/** What can be made of the files that parse, errors or not. */
+/** Links and elaborates the files that parsed. The program is returned even if it has errors. */
 export function elaborated(parsed: readonly (SpecFile & Parsed)[]) {
   const references: SerialisedReference[] = []
   const trees = linked(

@@ -4,8 +4,12 @@ import { type Parsed, parse } from './parse.ts'
 export type { Checked, SpecFile } from './check-parsed.ts'
 
 /**
- * Parses and checks all files together, and reports everything in one pass, sorted by file and place. A file that does
- * not parse is reported for that alone; what others miss because of it is not.
+ * The front end of the spec language: `lexer` and `parse` (with `grammar.ne`) build the syntax tree (`tree`), `library` links the
+ * modules, `elaborate/` resolves names and types into the typed tree (`typed`), and `lint/` adds warnings. `interpret/` and the static
+ * analyses work on the typed tree; `format` prints the syntax tree.
+ *
+ * This function parses and checks all files together, and sorts the diagnostics by file and position. If any file has a syntax error,
+ * only syntax errors are reported.
  */
 export function check(files: readonly SpecFile[]): Checked {
   return checkParsed(files.map(file => ({ ...file, ...parsedOf(file) })))

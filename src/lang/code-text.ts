@@ -1,8 +1,8 @@
-/** What `muster explain CODE` tells: a title, why it is so, and a small example of wrong and right. */
+/** The text that `muster explain CODE` prints. */
 export interface CodeText {
   readonly title: string
   readonly explanation: string
-  /** A text that gives this diagnostic, and the same put right. */
+  /** An example that causes the diagnostic; `right` is its correction. */
   readonly wrong: string
   readonly right: string
 }

@@ -21,7 +21,7 @@ model Two {
 mutant Stays of Lamp on Two {
 `
 
-/** MU001 to MU019: what keeps a text from being parsed. */
+/** MU001 to MU019: lexical and syntax errors. */
 export const syntaxCodes: Readonly<Record<string, CodeText>> = {
   MU001: {
     title: 'syntax error',

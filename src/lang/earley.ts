@@ -5,9 +5,9 @@ import type { Token } from './token.ts'
 
 export type Outcome =
   | { readonly kind: 'parsed'; readonly tree: unknown }
-  /** The token at this index cannot follow; past the last one, the text ends too early. */
+  /** The token at this index is unexpected. An index past the last token means that the input ended early. */
   | { readonly kind: 'stuck'; readonly at: number; readonly column: Column; readonly rules: Rules }
-  /** So many things end at this token that the text is nested beyond reason. */
+  /** The Earley column at this token exceeds `maxColumnStates`, so the text is nested too deeply. */
   | { readonly kind: 'deep'; readonly at: number }
 
 export type Start = 'file' | 'expr'
@@ -21,7 +21,7 @@ export interface Range {
 const compiled = grammar as unknown as nearley.CompiledRules
 const grammars: Partial<Record<Start, nearley.Grammar>> = {}
 
-/** Made when it is asked for first: what is known already is not parsed. */
+/** Builds the grammar lazily, since a run with cached syntax trees parses nothing. */
 function grammarOf(start: Start): nearley.Grammar {
   grammars[start] ??= nearley.Grammar.fromCompiled(start === 'file' ? compiled : { ...compiled, ParserStart: 'expr' })
   return grammars[start]
@@ -31,8 +31,8 @@ function grammarOf(start: Start): nearley.Grammar {
 const largestColumn = 1500
 
 /**
- * Runs the grammar over the tokens between two indices. It looks before it feeds a token, because nearley's own way of
- * reporting an error takes seconds on a long file. Throws when there are two parses: then the grammar is at fault.
+ * Parses a range of tokens. Each token is tested before nearley receives it, because nearley's own error report takes seconds on a long
+ * file. Throws if there are two parses, which means that the grammar is ambiguous.
  */
 export function earley(start: Start, tokens: readonly Token[], { from, to }: Range): Outcome {
   let at = from

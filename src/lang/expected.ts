@@ -19,7 +19,7 @@ export interface Rule {
 }
 export type Rules = Readonly<Record<string, readonly Rule[]>>
 
-/** How a message calls what a rule of the grammar stands for. Rules that are not here are looked into. */
+/** The descriptions of nonterminals in error messages. Other nonterminals are expanded to their first symbols. */
 const names: Readonly<Record<string, string>> = {
   ...{
     item: 'a declaration',
@@ -50,10 +50,10 @@ const kinds: Readonly<Record<string, string>> = {
 const operators: ReadonlySet<string> = new Set(
   'implies or and == != < <= > >= in not subset meets is ?? + - * / div mod & with . ['.split(' '),
 )
-/** An error that lists more than this says less. */
+/** A longer list of expected tokens is truncated. */
 const mostAlternatives = 6
 
-/** What could have followed, in a few words: "an operator, a statement or `}`". */
+/** Describes the expected tokens, as in "an operator, a statement or `}`". */
 export function expectedIn(column: Column, rules: Rules): string {
   const found = new Set<string>()
   const seen = new Set<string>()
@@ -94,7 +94,7 @@ function phrase(found: readonly string[]): string {
   return shown.length === 1 ? (shown[0] as string) : `${shown.slice(0, -1).join(', ')} or ${shown.at(-1)}`
 }
 
-/** Descriptions before quoted signs; otherwise as the grammar has them. */
+/** Sorts descriptions before quoted tokens. */
 function wordsFirst(a: string, b: string): number {
   return Number(a.startsWith('`')) - Number(b.startsWith('`'))
 }
@@ -112,7 +112,7 @@ export function wantsName(column: Column): boolean {
   return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<Sign, string>).type === 'name')
 }
 
-/** Whether exactly this sign could come next. */
+/** Whether this literal token could come next. */
 export function wants(column: Column, literal: string): boolean {
   return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<Sign, string>).literal === literal)
 }

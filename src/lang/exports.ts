@@ -2,10 +2,7 @@ import type { Qualified } from './aliases.ts'
 import type { SourceTree } from './elaborate/context.ts'
 import type { Use } from './tree.ts'
 
-/**
- * These files with every name used from the module that declares it, also where `export use` passes it on. Nothing later has
- * to know of the way that a name took.
- */
+/** Resolves re-exports (`export use`), so that every name is imported from the module that declares it. */
 export function withExportsFollowed(files: readonly SourceTree[]): readonly SourceTree[] {
   const passedOn = new Map<string, Qualified>()
   for (const { module, tree } of files)

@@ -5,16 +5,16 @@
 export type Doc =
   | string
   | readonly Doc[]
-  /** `flat` where the group stands on one line, else a new line. */
+  /** Prints `flat` if the group fits on one line, otherwise a line break. */
   | { readonly kind: 'line'; readonly flat: string }
   /** A new line always, after an empty one if `blank`; all groups around it break. `flat` is for one-line output. */
   | { readonly kind: 'newline'; readonly blank: boolean; readonly flat: string }
   | { readonly kind: 'either'; readonly flat: Doc; readonly broken: Doc }
   | { readonly kind: 'indent'; readonly of: Doc }
   | { readonly kind: 'group'; readonly of: Doc; readonly breaks: boolean; readonly most: number }
-  /** What precedes it is laid out as if the line ended here, so a long body does not break the head before it. */
+  /** The text before it is laid out as if the line ended here, so a long body does not break its header. */
   | { readonly kind: 'stop' }
-  /** Ends its line. One that is not `alone` is drawn up behind what was printed last. */
+  /** A comment ends its line. Unless it is `alone`, it is appended to the previous output. */
   | { readonly kind: 'comment'; readonly text: string; readonly alone: boolean }
 
 export const width = 120
@@ -102,7 +102,7 @@ export function render(doc: Doc, how: 'lines' | 'one line'): string {
   return paper.text()
 }
 
-/** Whether a task, and what follows it up to the next possible line break, has room in so many columns. */
+/** Whether a task, and the text after it up to the next possible line break, fits in the remaining columns. */
 function fits(first: Task, rest: readonly Task[], room: number): boolean {
   let left = room
   let next = rest.length
@@ -125,7 +125,7 @@ function fits(first: Task, rest: readonly Task[], room: number): boolean {
   return false
 }
 
-/** What is printed so far. A line break waits until something follows, so that comments can be drawn up before it. */
+/** The output so far. A line break is deferred until more text follows, so that a trailing comment can be put before it. */
 class Paper {
   #out = ''
   #pending: { readonly breaks: number; readonly at: number } | undefined

@@ -4,7 +4,7 @@ import { identDoc, namesDoc, patternDoc } from './format-names.ts'
 import { writeFloat, writeNumber, writeText } from './literals.ts'
 import type { Arg, BinaryOp, Expr, ExprArm, Generator, NamedArg, Pair, Pattern, QuantRange, Source } from './tree.ts'
 
-/** How tightly an expression binds; the grammar has one rule for each. */
+/** Precedence levels. The grammar has one rule for each. */
 const levels = {
   implies: 1,
   or: 2,
@@ -34,15 +34,15 @@ const levelOfOp: Readonly<Record<BinaryOp, number>> = {
   ...{ mod: levels.product, '&': levels.product },
 }
 
-/** What stands at the place of an expression: how tightly it must bind, and whether it may be open at its right end. */
+/** The context of an expression: its minimum precedence, and whether it may be open to the right (`isOpen`). */
 interface Seat {
   readonly level: number
   readonly open: boolean
 }
 const anywhere: Seat = { level: 0, open: true }
-/** Before a `:` that is not its own: brackets show where an open expression ends. */
+/** The context before a `:`, where an open expression needs parentheses. */
 const closedSeat: Seat = { level: 0, open: false }
-/** The place after `at` and around `..` in world clauses, where a budget `<= n` may follow. */
+/** The context after `at` and around `..` in world clauses, where a budget `<= n` may follow. */
 export const besideBudget: Seat = { level: levels.alternative, open: false }
 
 export function exprDoc(ink: Ink, expr: Expr, seat: Seat = anywhere): Doc {
@@ -72,7 +72,7 @@ function levelOf(expr: Expr): number {
   }
 }
 
-/** Its right end runs as far right as it can: `if` and quantifiers, and boolean operators that end in one. */
+/** Whether an expression extends as far right as possible: `if`, quantifiers, and boolean operators that end in one. */
 function isOpen(expr: Expr): boolean {
   let at = expr
   for (;;) {
@@ -212,7 +212,7 @@ function nextMinus(operand: Expr): Doc {
   return operand.kind === 'unary' && operand.op === '-' ? ' ' : ''
 }
 
-/** Operators of one level stand in one row, and if they do not fit, each begins a line. */
+/** Prints a chain of operators of one precedence on one line, or else starts a line with each operator. */
 function chain(ink: Ink, expr: Extract<Expr, { readonly kind: 'binary' }>): Doc {
   const level = levelOfOp[expr.op]
   const goesOn = (operand: Expr) =>
@@ -296,7 +296,7 @@ export function argsDoc(ink: Ink, args: readonly Arg[], end: number): Doc {
   return brackets('(', docs, ')', ink.before(end))
 }
 
-/** The right side after `=`, `:=`, `=>` or `:`: what has brackets of its own begins there, the rest may go to the next line. */
+/** Prints the right side of `=`, `:=`, `=>` or `:`. A bracketed expression starts on the same line; others may move to the next. */
 export function hanging(ink: Ink, expr: Expr): Doc {
   const doc = exprDoc(ink, expr)
   return bracketed.has(expr.kind) ? [' ', doc] : group(indent(line, doc))

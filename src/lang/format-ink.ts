@@ -2,21 +2,21 @@ import type { Span } from '../core/diagnostic.ts'
 import { type Doc, newline } from './format-doc.ts'
 import type { Comment, FileTree } from './tree.ts'
 
-/** Hands out the comments and blank lines of a file while its tree is printed from front to back. */
+/** A cursor over the trivia of a file (its comments and blank lines), which advances as the tree is printed in source order. */
 export interface Ink {
-  /** Documentation is printed. */
+  /** Whether doc comments are printed. */
   readonly docs: boolean
-  /** The comments before this place that were not printed yet. */
+  /** Consumes the comments before this offset. */
   readonly before: (start: number) => Doc
-  /** The next of them, if it stands behind something on its line. */
+  /** Consumes the next comment before this offset, if it follows code on its line. */
   readonly trailing: (start: number) => Doc
-  /** The next of them, wherever it stands. */
+  /** Consumes the next comment before this offset. */
   readonly next: (start: number) => Comment | undefined
-  /** Something starts here after a blank line. */
+  /** Whether a blank line precedes this offset. */
   readonly isGap: (start: number) => boolean
 }
 
-/** For prints of a part: no comments, no documentation, no blank lines. */
+/** Omits comments, documentation and blank lines, for printing fragments. */
 export const plainInk: Ink = {
   docs: false,
   before: () => '',
@@ -63,9 +63,9 @@ interface Element {
 
 export interface Stacked<E> {
   readonly print: (element: E) => Doc
-  /** Where the list ends: comments before that belong to it. */
+  /** The end offset of the list. Comments before it belong to the list. */
   readonly end: number
-  /** Between these two stands a blank line whatever the source has. */
+  /** Whether a blank line is forced between two elements. */
   readonly apart?: (a: E, b: E) => boolean
 }
 
@@ -101,7 +101,7 @@ export function stack<E extends Element>(ink: Ink, elements: readonly E[], how: 
   return out
 }
 
-/** The `///` lines above something, each ending its line. */
+/** Prints the `///` lines of a declaration. */
 export function docLines(ink: Ink, doc: readonly string[]): Doc {
   return ink.docs ? doc.map(text => [`/// ${text}`.trimEnd(), newline]) : ''
 }

@@ -97,7 +97,7 @@ export function closed(count: number, inner: Doc): Doc {
 
 /** `A | B(x: int)`, or if that is too long each case on a line after its bar. */
 function casesDoc(ink: Ink, { cases }: Cases): Doc {
-  // What is said of a case stands before its bar.
+  // The comments on a variant precede its bar.
   const docs = cases.map(one => ({ before: ink.before(one.name.span.start), text: caseDoc(ink, one) }))
   // A single case without fields would be read as an alias if it had no bar.
   const first: Doc =

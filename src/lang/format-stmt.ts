@@ -5,7 +5,7 @@ import { identDoc, namesDoc, typeDoc } from './format-names.ts'
 import { writeText } from './literals.ts'
 import type { Block, Place, Stmt, StmtArm, TimerRef } from './tree.ts'
 
-/** A block on one line ends by this column: past it, two lines more are easier to read. */
+/** The column by which a one-line block must end. */
 const shortLine = 100
 
 /** A block of one simple statement may stand on one line; all others have a line for each statement. */
@@ -25,7 +25,7 @@ function isSmall(block: Block): boolean {
   return first !== undefined && more.length === 0 && !['if', 'for', 'while', 'matchStmt'].includes(first.kind)
 }
 
-/** The line break before the only statement gives way when the block fits on one line. */
+/** Makes the line break before a block's only statement optional. */
 function softened(doc: Doc): Doc {
   if (!Array.isArray(doc)) return doc
   const docs = doc as readonly Doc[]

@@ -6,8 +6,8 @@ import { stmtDoc } from './format-stmt.ts'
 import type { Expr, FileTree, Item, Stmt } from './tree.ts'
 
 /**
- * The one layout of a file: two spaces of indent, 120 columns, at most one blank line, every comment kept. What it prints
- * parses to the same tree and is left as it is when formatted again.
+ * Formats a file: two spaces of indentation, 120 columns, no consecutive blank lines, and all comments preserved. The output parses to
+ * the same tree, and formatting is idempotent.
  */
 export function format(tree: FileTree): string {
   const ink = inkOf(tree)
@@ -31,14 +31,14 @@ export function formatStmt(stmt: Stmt): string {
   return render(stmtDoc(plainInk, stmt), 'one line')
 }
 
-/** A declaration on one line, without comments and documentation: equal for declarations that mean the same text. */
+/** Prints a declaration on one line, without comments and documentation. */
 export function canonical(item: Item): string {
   return render(itemDoc(plainInk, item), 'one line')
 }
 
 const large: ReadonlySet<Item['kind']> = new Set<Item['kind']>(['machine', 'monitor', 'part', 'scenario', 'mutant'])
 
-/** Machines and their like stand apart from their neighbours; the author decides about the rest. */
+/** Whether a blank line is forced between two declarations. Elsewhere the author's blank lines are kept. */
 function apart(a: Item, b: Item): boolean {
   return large.has(a.kind) || large.has(b.kind)
 }

@@ -9,9 +9,9 @@ import type { Builtin, TExpr, TOp } from './typed.ts'
  * How a form behaves when node ids are permuted.
  * - `equivariant`: permuting its operands permutes its result.
  * - `compares`: the same, unless its operands contain node ids, which it orders.
- * - `enumerates`: the same, unless it goes through a set or map in the order of node ids.
- * - `bag`: like `equivariant`, and the order of a list that it is given does not matter.
- * - `inspected`: `Alike` has a rule of its own for it.
+ * - `enumerates`: the same, unless it iterates over a set or map in the order of node ids.
+ * - `bag`: like `equivariant`, and the order of a list operand does not matter.
+ * - `inspected`: `SymmetryAnalysis` has a rule of its own for it.
  */
 export type Permuted = 'equivariant' | 'compares' | 'enumerates' | 'bag' | 'inspected'
 

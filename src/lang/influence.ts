@@ -17,10 +17,9 @@ import type {
 } from './typed.ts'
 
 /**
- * Which fields of a machine can influence what anybody sees of it: the cone of influence, as model checkers call it. A
- * field outside of it is written and never asked; its value makes no difference to any effect that somebody hears, to any
- * other field or to any property. Branches that the configuration excludes, and handlers of inputs that never come, are
- * passed over. A field that is told may still be harmless; none is missed.
+ * Computes the cone of influence of a machine: the fields whose values can affect a condition, an observable effect, a property or
+ * another such field. Branches that the configuration excludes, and handlers whose input cannot occur, are skipped. The result is an
+ * over-approximation: it may include irrelevant fields, but misses no relevant one.
  */
 export class Influence {
   readonly #machine: TMachine
@@ -28,7 +27,7 @@ export class Influence {
   readonly #comes: (handler: THandler) => boolean
   readonly #heard: (signal: string) => boolean
   readonly #made: Made
-  /** Fields by name, slots by the body that has them. */
+  /** The fields in the cone. `#slots` holds the relevant locals of each body. */
   readonly #fields: Set<string>
   readonly #slots = new Map<unknown, Set<string>>()
   readonly #fns = new Set<TFn>()
@@ -36,7 +35,7 @@ export class Influence {
   #body: unknown
   #grown = false
 
-  /** `heard`: somebody other than the log hears a signal. `seen`: the fields that properties read. */
+  /** `isObserved` selects the signals that have a consumer other than the log. `seen` lists the fields that properties read. */
   constructor(
     machine: TMachine,
     config: Readonly<Record<string, Value>>,
@@ -52,7 +51,7 @@ export class Influence {
     this.#heard = heard
     this.#made = made
     this.#fields = new Set(seen)
-    // Timers that run are part of every state, and the durable part is what a crash leaves.
+    // Iterate to a fixed point.
     do {
       this.#grown = false
       this.#routines = new Set()
@@ -64,12 +63,12 @@ export class Influence {
     } while (this.#grown)
   }
 
-  /** The fields that influence nothing. */
+  /** The fields outside the cone of influence. */
   get idle(): ReadonlySet<string> {
     return new Set(this.#machine.state.map(field => field.name).filter(name => !this.#fields.has(name)))
   }
 
-  /** Whether a field of an input makes a difference. */
+  /** Whether a field of an input is in the cone of influence. */
   asks(signal: string, field: string): boolean {
     return this.#machine.handlers.some(handler => {
       if (handler.shape?.name !== signal || !this.#comes(handler)) return false
@@ -94,7 +93,7 @@ export class Influence {
       case 'assign': {
         const { target, path, value } = stmt
         const wanted = 'slot' in target ? this.#has(this.#body, target.slot) : this.#fields.has(target.field)
-        // A way down into a value may end at nothing: that is seen.
+        // Indexing can fail with a runtime error, which is observable.
         for (const step of path)
           if (step.kind === 'key') {
             this.#read(step.key)
@@ -157,7 +156,7 @@ export class Influence {
     this.#body = outer
   }
 
-  /** What an expression asks makes a difference. */
+  /** Adds the variables that an expression reads to the cone. */
   #read(expr: TExpr): void {
     if (expr.kind === 'call' && this.#settled.value(expr) !== undefined) return
     switch (expr.kind) {
@@ -213,7 +212,7 @@ export class Influence {
   }
 }
 
-/** It cannot breach. */
+/** Whether the analysis treats an expression as free of runtime errors. */
 function plain(expr: TExpr, calls: readonly TFn[] = []): boolean {
   if (expr.kind === 'builtin' && expr.op !== 'size' && expr.op !== 'keys') return false
   if (expr.kind === 'call') {

@@ -5,7 +5,7 @@ import { readNumber, readText } from './literals.ts'
 import { docAbove, docLine, docOfFile, type Lexed, type Remark, remarkOf } from './remarks.ts'
 import type { Token, TokenType } from './token.ts'
 
-/** The words that cannot be names. All others (`state`, `from`, `timer` …) mean something only in their place. */
+/** The reserved words. Other keywords (`state`, `from`, `timer` …) are contextual and may be used as names. */
 export const reserved: ReadonlySet<string> = new Set(
   `let var if then else for in where by while limit when match return emit send to arm cancel become assert ignore and
   or not implies is with div mod subset meets forall exists no true false`.split(/\s+/),
@@ -13,7 +13,7 @@ export const reserved: ReadonlySet<string> = new Set(
 
 const types: readonly TokenType[] = ['word', 'name', 'Name', 'number', 'float', 'duration', 'text', 'code', 'op', 'bad']
 
-/** What nearley asks of a lexer when the grammar is loaded: which of its names are types of tokens. */
+/** nearley uses this to recognise token types when it loads the grammar. */
 export const tokenTypes = { has: (type: string): boolean => (types as readonly string[]).includes(type) }
 
 const rules = moo.compile({
@@ -29,12 +29,12 @@ const rules = moo.compile({
   bad: { match: /[\uD800-\uDBFF][\uDC00-\uDFFF]|[\s\S]/, lineBreaks: true },
 })
 
-/** More complaints than this about single characters help nobody. */
+/** The limit on reported invalid characters. */
 const mostBadCharacters = 20
-/** Brackets within brackets; protects every recursive function that walks a tree. */
+/** The limit on nested brackets, which protects recursive traversals from stack overflow. */
 const deepestNesting = 200
 
-/** Splits a text into tokens and comments. Never throws; what is wrong with single tokens is in the diagnostics. */
+/** Splits a text into tokens and comments. Never throws; lexical errors are returned as diagnostics. */
 export function lex(text: string, file: string): Lexed {
   const diagnostics: Diagnostic[] = []
   const report = (code: string, span: Span, message: string, hint?: string) =>
@@ -85,7 +85,7 @@ export function lex(text: string, file: string): Lexed {
   return { tokens, remarks, headDoc, docs, diagnostics }
 }
 
-/** What follows a single quote or a `#` on its line is part of the same mistake. */
+/** Whether an invalid character follows a reported single quote or `#` on its line, and so belongs to the same error. */
 function isReported(last: Diagnostic | undefined, span: Span, text: string): boolean {
   return last?.span.line === span.line && /['#]/.test(text.charAt(last.span.start))
 }
@@ -132,7 +132,7 @@ function classify(type: string, text: string, complain: Complain): Pick<Token, '
   }
 }
 
-/** What people used to other languages write. */
+/** Hints for characters that other languages use. */
 const habits: Readonly<Record<string, string>> = {
   ';': 'statements need no separator',
   '!': 'write `not`, or `!=`',

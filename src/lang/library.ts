@@ -5,7 +5,7 @@ import { withExportsFollowed } from './exports.ts'
 import { withSerialisedNames } from './serialised.ts'
 import type { Ident, Item, Use } from './tree.ts'
 
-// Muster's own specs as a library under somebody else's: there `spec/evs.mu` is the module `muster/evs`.
+// The prefix of Muster's own modules when a user's specs import them as a library.
 
 export const libraryModules = 'muster/'
 export const libraryFiles = 'muster-ha/'
@@ -20,7 +20,7 @@ export function isForModels(module: string): boolean {
   return /(^|\/)(models|examples|testing)(\/|$)/.test(module)
 }
 
-/** The modules that `use name` may mean in this file; it means the first that exists. */
+/** The candidate modules for `use name` in this file. The first that exists applies. */
 export function meanings(name: string, from: { readonly file: string }): string[] {
   if (isLibrary(from)) return [libraryModules + name]
   // A single file is checked beside the shipped specs, which have no prefix then.
@@ -28,8 +28,8 @@ export function meanings(name: string, from: { readonly file: string }): string[
 }
 
 /**
- * These files with each `use` resolved. Machines, stacks and models are known by their names alone, so the library keeps
- * only those that are needed: the names of the others are free.
+ * Resolves each `use`. Machines, stacks and models share one global namespace, so unused ones are pruned from the library to leave their
+ * names free.
  */
 export function linked(files: readonly SourceTree[], references: SerialisedReference[] = []): SourceTree[] {
   const modules = new Map(files.map(one => [one.module, one]))
@@ -37,7 +37,7 @@ export function linked(files: readonly SourceTree[], references: SerialisedRefer
   const own = all.filter(one => !isLibrary(one))
   const library = all.filter(isLibrary).map(one => ({ ...one, bare: one.bare ?? bareTexts(one.text, one.tree) }))
   const needed = neededOf(library, own)
-  // The library goes first: of two declarations with one name the later is the mistake.
+  // The library comes first, so that a duplicate name is reported in the user's file.
   return [...library.map(one => pruned(one, needed)), ...own]
 }
 
@@ -70,7 +70,7 @@ function resolved(file: SourceTree, modules: ReadonlyMap<string, SourceTree>): S
   return { ...file, tree: { ...file.tree, uses } }
 }
 
-/** Whether a module declares a name or passes it on. */
+/** Whether a module declares or re-exports a name. */
 function offers(file: SourceTree | undefined, name: string): boolean {
   const { items = [], uses = [] } = file?.tree ?? {}
   return (
@@ -86,7 +86,7 @@ const idOf = (module: string, name: string) => `${module} ${name}`
 /** Types, constants and functions always stay: they are part of the hashes of machines. */
 const prunable: readonly Item['kind'][] = ['machine', 'monitor', 'stack', 'model']
 
-/** The declarations that the own files use, and those that are named there in turn. */
+/** The library declarations that the user's files need, directly or transitively. */
 function neededOf(library: readonly Library[], own: readonly SourceTree[]): Set<string> {
   const needed = new Set(own.flatMap(file => importsOf(file).map(([, id]) => id)))
   const mentions = new Map<string, string[]>()

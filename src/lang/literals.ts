@@ -11,7 +11,7 @@ const whole = new RegExp(`^${digits}$`)
 const fraction = new RegExp(`^${digits}\\.[0-9]+$`)
 const duration = new RegExp(`^(${digits})(ms|s|min|h)$`)
 
-/** Reads `1_000`, `0.5` or `250ms`. A malformed one is complained about and counts as 0. */
+/** Reads `1_000`, `0.5` or `250ms`. A malformed number is reported and counts as 0. */
 export function readNumber(text: string, complain: Complain): NumberToken {
   const plain = text.replaceAll('_', '')
   if (whole.test(text)) return { type: 'number', value: exact(Number(plain), text, complain) }
@@ -51,7 +51,7 @@ function short(text: string): string {
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '"': '"', '\\': '\\' }
 
-/** What a text in double quotes says. An unknown escape is complained about and left out. */
+/** Decodes a string literal. An unknown escape is reported and omitted. */
 export function readText(text: string, complain: Complain): string {
   const closed = /^"(?:\\.|[^"\\])*"$/s.test(text)
   if (!closed) complain('MU004', 'this string has no closing quote on its line')
@@ -71,7 +71,7 @@ export function readText(text: string, complain: Complain): string {
   })
 }
 
-/** A text as the formatter writes it: `readText` gives it back. */
+/** Encodes a string literal; the inverse of `readText`. */
 export function writeText(value: string): string {
   const inside = value.replace(/["\\\p{Cc}\p{Cs}\u2028\u2029]/gu, character => {
     for (const [letter, meant] of Object.entries(escapes)) if (meant === character) return `\\${letter}`
@@ -80,7 +80,7 @@ export function writeText(value: string): string {
   return `"${inside}"`
 }
 
-/** A whole number with its thousands set off: 1_745_408. */
+/** Prints an integer with thousands separators: 1_745_408. */
 export function writeNumber(value: number): string {
   return String(value).replace(/\B(?=(?:[0-9]{3})+$)/g, '_')
 }

@@ -4,8 +4,8 @@ import { partsOfStmt, routineCalledBy, statementsIn, within } from './interpret/
 import type { TBlock, TExpr, TFn, THandler, TMachine, TRoutine, Type } from './typed.ts'
 
 /**
- * Which cases of enums are ever made: by what the handlers that come to run say, by initial values, and by what is given from
- * outside. An arm for another case is never taken.
+ * Over-approximates the enum variants that are ever constructed: by handlers whose input can occur, by initial values, or in values from
+ * outside. A match arm for any other variant is dead.
  */
 export class Made {
   readonly #cases = new Set<string>()
@@ -53,7 +53,7 @@ export class Made {
     }
   }
 
-  /** A value says which case it is and not of what: the name counts for every enum that has it. */
+  /** A value does not identify its enum, so its variant name counts for every enum that has it. */
   #value(value: Value): void {
     if (typeof value === 'string') this.#cases.add(value)
     else if (value instanceof Rec) {

@@ -3,12 +3,12 @@ import { SortedSet, type Value } from '../core/value.ts'
 import { routineCalledBy, statementsIn } from './interpret/walk.ts'
 import type { TBlock, TExpr, TMachine, TRoutine, TStmt } from './typed.ts'
 
-/** To whom a machine may send a kind of message: to some nodes, or to any. */
+/** The possible receivers of each kind of message. */
 export type Sending = ReadonlyMap<string, ReadonlySet<NodeId> | 'any'>
 
 /**
- * What a machine that is in a phase may ever send as long as it does not start anew, by the kind of message. Every handler of
- * the phases that it may come to counts as run; what the configuration alone decides, like whom a send is to, is known.
+ * Over-approximates the messages that a machine in a phase can send until it restarts. Every handler of every reachable phase counts.
+ * Receivers are known only where a `send` names a setting of the configuration.
  */
 export function maySend(
   machine: TMachine,

@@ -2,14 +2,14 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Block, Expr, MachinePart, Stmt } from './tree.ts'
 import type { TMachine } from './typed.ts'
 
-/** A machine with one small thing wrong, as somebody might have written it. */
+/** A generated mutant: one small edit of a machine's source. */
 export interface Mutant {
-  /** `drop-guard@spec/votequorum/votequorum.mu:41:5`: the operator and the place. */
+  /** `drop-guard@spec/votequorum/votequorum.mu:41:5`: the mutation operator and the position. */
   readonly name: string
   readonly operator: Operator
   readonly file: string
   readonly span: Span
-  /** What stands there, and what is put in its place; on one line. */
+  /** The original text; `to` is its replacement. */
   readonly from: string
   readonly to: string
 }
@@ -29,7 +29,7 @@ export const operators = [
 ] as const
 export type Operator = (typeof operators)[number]
 
-/** All mutants of a machine, in the order of their places. Each is one edit of the text; whether it still checks is to be seen. `files` has the texts of its parts. */
+/** All mutants of a machine, in source order. A mutant may fail to type-check. `files` has the texts of the machine's parts. */
 export function mutantsOf(
   machine: TMachine,
   text: string,
@@ -72,7 +72,7 @@ function mutantsIn(members: readonly MachinePart[], file: string, text: string):
 
 /** The text with the mutant's edit. */
 export function applied(text: string, { span, to }: Mutant): string {
-  // Blanks keep a word from growing together with its neighbours.
+  // The spaces keep the replacement from merging with adjacent tokens.
   return `${text.slice(0, span.start)} ${to} ${text.slice(span.end)}`
 }
 
@@ -142,7 +142,7 @@ interface Node {
   readonly span: Span
 }
 
-/** Every node of a tree, parents first; not the types, the names and the configuration. */
+/** Visits the nodes of a tree in pre-order, except types, names, the configuration, properties and assertions. */
 function visit(node: unknown, see: (node: Node) => void): void {
   if (node === null || typeof node !== 'object') return
   if (Array.isArray(node)) {

@@ -4,7 +4,7 @@ import { lex } from './lexer.ts'
 import { isLibrary, libraryModules } from './library.ts'
 import type { TMutant } from './typed.ts'
 
-/** The program with one mutant's changes made; what cannot be changed, or does not check any more, is said. */
+/** Applies a mutant's changes and checks the result. A change that cannot be applied is reported as a diagnostic. */
 export function mutated(
   files: readonly { readonly module: string; readonly file: string; readonly text: string }[],
   mutant: TMutant,
@@ -74,7 +74,7 @@ function namesIn(file: SpecFile): [name: string, module: string][] {
   ]
 }
 
-/** A change that cannot be made: what it looks for does not occur once, or another change takes a part of it. */
+/** A change that cannot be applied, because its tokens do not occur exactly once or overlap another change. */
 export interface Misfit {
   readonly index: number
   /** How often its tokens occur; 1 when it overlaps an earlier change. */
@@ -115,7 +115,7 @@ export function cutsFor(
       tokens.flatMap((first, at): Cut[] => {
         const last = tokens[at + wanted.length - 1]
         const matches = wanted.length > 0 && wanted.every((one, i) => tokens[at + i]?.text === one.text)
-        // The blanks keep a new word from growing together with its neighbours.
+        // The spaces keep the replacement from merging with adjacent tokens.
         return last && matches ? [{ file, start: first.span.start, end: last.span.end, to: ` ${change.to} ` }] : []
       }),
     )

@@ -1,4 +1,4 @@
-/** The names that a word may be a slip for, the nearest first. */
+/** The names within a small edit distance of a word, the nearest first. */
 export function near(wanted: string, names: Iterable<string>): string[] {
   const enough = Math.max(2, Math.floor(wanted.length / 3)) + 1
   return [...names]
@@ -14,7 +14,7 @@ export function didYouMean(wanted: string, names: Iterable<string>): string | un
   return best && `did you mean \`${best}\`?`
 }
 
-/** Edits from one word to the other; two letters that changed places are one. */
+/** The edit distance, in which a transposition of adjacent letters is one edit. Returns `limit` early for very different lengths. */
 export function distance(a: string, b: string, enough: number): number {
   if (Math.abs(a.length - b.length) >= enough || a.length > 60) return enough
   let [older, row] = [[0], [...Array(b.length + 1).keys()]]

@@ -3,18 +3,18 @@ import { expressionsIn, expressionsOf, partsOf, partsOfStmt, statementsIn, withi
 import { namesNodes, type Telling } from './telling.ts'
 import type { TExpr, TFn, TMachine, TStmt } from './typed.ts'
 
-/** `field := Some(min(nodes))`: the first of some nodes by id is put down; or the last, with `max`. */
+/** An assignment such as `field := Some(min(nodes))`, which stores the node with the lowest id (or the highest, with `max`). */
 export interface Chosen {
   readonly machine: string
   readonly file: string
   readonly field: string
   readonly op: 'min' | 'max'
-  /** Of which nodes. */
+  /** The candidate nodes. */
   readonly of: TExpr
   readonly span: Span
 }
 
-/** What a statement chooses, if it does nothing else. */
+/** The choice by id that a statement makes, if it does nothing else. */
 export function chosenBy({ name, file }: TMachine, stmt: TStmt): Chosen | undefined {
   if (stmt.kind !== 'assign' || !('field' in stmt.target) || stmt.path.length > 0) return undefined
   const { value } = stmt
@@ -26,8 +26,8 @@ export function chosenBy({ name, file }: TMachine, stmt: TStmt): Chosen | undefi
 }
 
 /**
- * Where what was chosen goes on under its name, or decides among whom is chosen next. Elsewhere it is only ever asked whether
- * it is this node or that, or one of these, so that among nodes that are alike it does not matter which of them it is.
+ * Escape analysis: finds where a node chosen by its id is passed on, or affects the candidates of a later choice. All other uses only
+ * test it for equality or membership, so the choice among symmetric nodes does not matter.
  */
 export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
   const chosen = all.filter(one => one.machine === machine.name)

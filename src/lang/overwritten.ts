@@ -1,12 +1,12 @@
 import { expressionsOf, partsOfStmt, within } from './interpret/walk.ts'
 import type { TBlock, TExpr, TFn, THandler, TMachine, TRoutine, TStmt, TValue } from './typed.ts'
 
-/** Fields that have a new value for certain. */
+/** The fields that are definitely assigned. */
 type Written = ReadonlySet<string>
 
 /**
- * The fields of a machine whose value makes no difference to a handler, nor to anybody after it: it gives each a new value before
- * it reads it, whatever way it goes. (Compilers call them dead.) None is told that is not so; some may be missed.
+ * Liveness analysis: the fields that are dead on entry to a handler, because every path assigns them before it reads them. The result is
+ * conservative: it may omit dead fields, but includes no live one.
  */
 export function overwrittenBy(machine: TMachine, { body }: THandler): ReadonlySet<string> {
   const liveness = new Liveness()
@@ -15,14 +15,14 @@ export function overwrittenBy(machine: TMachine, { body }: THandler): ReadonlySe
 }
 
 class Liveness {
-  /** Fields that were read while they could have the value from before. */
+  /** The fields that may be read before they are assigned. */
   readonly read = new Set<string>()
   readonly #fns = new Map<TFn, ReadonlySet<string>>()
   readonly #within = new Set<TRoutine>()
-  /** What was written wherever the present body can end early. */
+  /** The assigned fields at each early exit of the current body. */
   #ends: Written[] = []
 
-  /** What is written by the end of a body, whichever way it goes there. */
+  /** The fields that are assigned on every path through a body. */
   handled(body: TBlock): Written {
     const outer = this.#ends
     this.#ends = []
@@ -55,7 +55,7 @@ class Liveness {
         return after
       }
       case 'become':
-        // Fields of a phase begin anew: nothing is said of them.
+        // A change of phase resets that phase's fields, so no field counts as assigned.
         this.#ends.push(new Set())
         return before
       default: {
@@ -63,7 +63,7 @@ class Liveness {
         for (const one of exprs) this.#reads(one, before)
         if (stmt.kind === 'when') this.#ends.push(before)
         const ways = blocks.map(block => this.#block(block, before))
-        // A loop may have no round at all, and what has no other branch none.
+        // A loop may run zero times, and an `if` without `else` may be skipped.
         const isWhole = stmt.kind === 'match' || (stmt.kind === 'if' && stmt.otherwise !== undefined)
         return isWhole ? inAll(ways) : before
       }

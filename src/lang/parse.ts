@@ -9,20 +9,20 @@ import type { Expr, FileTree, Item, Use } from './tree.ts'
 export interface Parsed {
   /** Absent when there is any error. */
   readonly tree: FileTree | undefined
-  /** By position. */
+  /** Sorted by position. */
   readonly diagnostics: readonly Diagnostic[]
-  /** Of each declaration what hashes are made of (`bareTexts`), where that is known already. */
+  /** The tokens of each declaration, for hashing (`bareTexts`), if they are cached. */
   readonly bare?: readonly string[]
 }
 
-/** Deeper trees would exhaust the stacks of those who walk them. */
+/** Deeper trees would overflow the stack in recursive traversals. */
 const deepestTree = 400
-/** A text with more errors than this is no spec. */
+/** Parsing stops after this many errors. */
 const mostErrors = 50
 
 /**
- * Parses one file. Never throws, whatever the text is. After an error it goes on at the next declaration that begins a
- * line, so that one pass reports all of them.
+ * Parses one file, and never throws on invalid input. After an error it resumes at the next declaration that begins a line, so that one
+ * pass reports several errors.
  */
 export function parse(text: string, file: string): Parsed {
   const lexed = lex(text, file)
@@ -64,8 +64,8 @@ function isTooDeep(mistakes: Mistakes): boolean {
 }
 
 /**
- * The declarations, each with a parser of its own as far as they begin lines: that is faster than one parser for the whole
- * file, which holds all that it ever tried. As no text has two parses, the parts make the same tree as the whole.
+ * Parses each declaration that begins a line separately. This is faster than one Earley parse of the file, which retains all its states.
+ * Since the grammar is unambiguous, the resulting tree is the same.
  */
 function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
   const { tokens, found, file } = mistakes
@@ -80,7 +80,7 @@ function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
     let to: number = cuts.find(cut => cut > start) ?? tokens.length
     let outcome = earley('file', tokens, { from, to })
     if (outcome.kind !== 'parsed' && to < tokens.length) {
-      // What looks like the next declaration may be a part of this one after all.
+      // The apparent start of the next declaration may belong to this one.
       to = tokens.length
       outcome = earley('file', tokens, { from, to })
     }
@@ -104,7 +104,7 @@ function complain({ start, file, tokens, found }: Mistakes, outcome: Outcome, fr
   }
   const token = tokens[outcome.at]
   if (outcome.kind === 'deep') found.push({ ...nestedTooDeeply, file, span: (token ?? tokens[from])?.span ?? nowhere })
-  // A token that is wrong in itself was reported already.
+  // The lexer has reported invalid tokens already.
   else if (token?.type !== 'bad') found.push(syntaxError({ ...outcome, start, tokens, from, file }))
 }
 
@@ -116,7 +116,7 @@ const nestedTooDeeply = {
   hint: 'extract a part into a `const` or `fn`',
 } as const
 
-/** Where the places are whose `///` lines are documentation. */
+/** The start offsets of the nodes that accept doc comments. */
 function documentedStarts(items: readonly Item[]): Set<number> {
   const starts = new Set<number>()
   const visit = (part: unknown): void => {
@@ -136,7 +136,7 @@ interface Visited {
   readonly depth: number
 }
 
-/** The place of a node that has too many others around it. Walks without recursion: the tree may be as deep as the text is long. */
+/** The span of a node that is nested too deeply. The traversal is iterative, since the tree may be as deep as the text is long. */
 function deepNode(tree: unknown): Diagnostic['span'] | undefined {
   const waiting: Visited[] = [{ part: tree as object, depth: 0 }]
   for (let next = waiting.pop(); next; next = waiting.pop()) {

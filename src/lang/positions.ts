@@ -6,7 +6,7 @@ export function positionOf({ file, line, column }: Span): string {
   return `${file === undefined ? '' : `${file}:`}${line}:${column}`
 }
 
-/** The place of a handler or `ignore` among the members of its machine, whatever file it is written in. */
+/** The index of a handler or `ignore` among the members of its machine, across all its files. */
 export function memberIndex(machine: TMachine, { span }: { readonly span: Span }): number {
   return machine.decl.parts.findIndex(part => part.span === span)
 }

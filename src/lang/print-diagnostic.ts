@@ -5,9 +5,8 @@ export interface PrintOptions {
 }
 
 /**
- * Diagnostics for a person: `file:line:column: error MU012: message`, the line with carets under the place, and the hint;
- * by file and place. Tabs, wide characters and marks do not shift the carets, and nothing from a source reaches the
- * terminal as a control character.
+ * Prints diagnostics in the order of files and positions: `file:line:column: error MU012: message`, the source line with carets, and the
+ * hint. The carets allow for tabs, wide characters and combining marks. Control characters of the source are replaced.
  */
 export function printDiagnostics(
   diagnostics: readonly Diagnostic[],
@@ -53,7 +52,7 @@ function byPlace(a: Diagnostic, b: Diagnostic): number {
 const widest = 100
 const before = 40
 
-/** The line, or if it is long a window of it around the place, and as many carets as the place has columns on that line. */
+/** A source line, or a window of a long one, and the carets that underline the span. */
 function excerpt(line: string, at: number, length: number): { readonly text: string; readonly carets: string } {
   const from = wholeCharacter(line, Math.max(0, Math.min(at - before, line.length - widest)))
   const to = wholeCharacter(line, from + widest)
@@ -62,14 +61,14 @@ function excerpt(line: string, at: number, length: number): { readonly text: str
   return { text: clean(line.slice(from, to)), carets: ' '.repeat(columnsOf(clean(line.slice(from, at)))) + carets }
 }
 
-/** The nearest index at or before this one that does not cut a character in two. */
+/** The nearest index at or before this one that does not split a surrogate pair. */
 function wholeCharacter(line: string, index: number): number {
   return index > 0 && /[\uDC00-\uDFFF]/.test(line.charAt(index)) && /[\uD800-\uDBFF]/.test(line.charAt(index - 1))
     ? index - 1
     : index
 }
 
-/** Tabs become blanks; controls, halves of characters and marks that turn the direction of text are made visible. */
+/** Replaces tabs by spaces, and control characters, lone surrogates and bidirectional marks by U+FFFD. */
 export function clean(text: string): string {
   return text.replace(/\t/g, '  ').replace(/[\p{Cc}\p{Cs}\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu, '\uFFFD')
 }
@@ -86,7 +85,7 @@ const wide: readonly (readonly [number, number])[] = [
   [0x20000, 0x3fffd],
 ]
 
-/** Columns on a terminal: East Asian wide characters and pictures take two, marks that combine none. */
+/** The width on a terminal: East Asian wide characters and emoji take two columns, combining marks none. */
 function columnsOf(text: string): number {
   let columns = 0
   for (const character of text) {

@@ -2,7 +2,7 @@ import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import type { Token } from './token.ts'
 import type { Comment } from './tree.ts'
 
-/** A comment, and where it stands among the tokens. */
+/** A comment with its layout. */
 export interface Remark {
   readonly comment: Comment
   /** It begins with `///` and stands on a line of its own. */
@@ -25,13 +25,13 @@ export function remarkOf(
   return { comment, isDoc, afterBlank: place.afterBlank }
 }
 
-/** What a `///` line says: without the slashes and one space. */
+/** The text of a `///` line, without the slashes and one space. */
 export function docLine(remark: Remark): string {
   const { text } = remark.comment
   return text.slice(text.startsWith('/// ') ? 4 : 3)
 }
 
-/** The doc lines right above what follows these remarks, up to a blank line; plain comments among them stay comments. */
+/** The last `///` lines of these comments, back to a blank line. Plain comments among them are skipped. */
 export function docAbove(remarks: readonly Remark[]): Remark[] {
   const run: Remark[] = []
   for (let i = remarks.length - 1; i >= 0; i--) {
@@ -43,8 +43,8 @@ export function docAbove(remarks: readonly Remark[]): Remark[] {
 }
 
 /**
- * The doc of the file, among the remarks before its first word: the first run of `///` lines, if a blank line, a `use` or
- * nothing at all follows it.
+ * The file's documentation, among the comments before its first token: the first run of `///` lines, if a blank line, a `use` or the end
+ * of the file follows it.
  */
 export function docOfFile(
   remarks: readonly Remark[],
@@ -58,7 +58,9 @@ export function docOfFile(
   return setOff ? docAbove(remarks.slice(0, end)) : []
 }
 
-/** The comments of a file and the places of its blank lines, once it is known which tokens begin something documented. */
+/**
+ * The ordinary comments of a file and the offsets after its blank lines. `documented` has the offsets of nodes that accept doc comments.
+ */
 export function placeRemarks(lexed: Lexed, documented: ReadonlySet<number>): { comments: Comment[]; gaps: number[] } {
   const asDoc = new Set<Remark>(lexed.headDoc)
   const gaps: number[] = []
@@ -71,7 +73,7 @@ export function placeRemarks(lexed: Lexed, documented: ReadonlySet<number>): { c
   const comments: Comment[] = []
   for (const remark of lexed.remarks) {
     if (asDoc.has(remark)) continue
-    // What documents nothing is an ordinary comment, and is written like one.
+    // A `///` line that documents no node becomes an ordinary comment.
     const { comment } = remark
     comments.push(tripled.test(comment.text) ? { ...comment, text: comment.text.slice(1) } : comment)
     if (remark.afterBlank) gaps.push(remark.comment.span.start)
@@ -82,9 +84,9 @@ export function placeRemarks(lexed: Lexed, documented: ReadonlySet<number>): { c
 export interface Lexed {
   readonly tokens: readonly Token[]
   readonly remarks: readonly Remark[]
-  /** The remarks that became the doc of the file. */
+  /** The doc comments of the file. */
   readonly headDoc: readonly Remark[]
-  /** The remarks that became the doc of a token, by its index. */
+  /** The doc comments of each token, by its index. */
   readonly docs: ReadonlyMap<number, readonly Remark[]>
   readonly diagnostics: readonly Diagnostic[]
 }

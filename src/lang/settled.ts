@@ -7,18 +7,18 @@ import type { TExpr, TFn, THandler, TMachine, TPattern, TProgram } from './typed
 
 type Config = Readonly<Record<string, Value>>
 
-/** A machine in a world. */
+/** A machine in the context of a model. */
 export interface Placed {
   readonly machine: TMachine
-  /** Whether the world ever gives it the input of a handler. */
+  /** Whether the input of a handler can occur in the model. */
   readonly comes?: (handler: THandler) => boolean
-  /** With it, functions of what is settled are worked out. */
+  /** If this is given, calls with constant arguments are evaluated. */
   readonly program?: TProgram
 }
 
 /**
- * What follows from the configuration of a machine alone: branches that it excludes are never taken. With the machine, also
- * what follows from fields that keep the value which the configuration gives them.
+ * Constant propagation: evaluates expressions that depend only on a machine's configuration, so that other analyses can skip dead
+ * branches. Given the machine, it also treats fields that always keep a constant initial value as constants.
  */
 export class Settled {
   readonly #config: Config | undefined
@@ -31,11 +31,11 @@ export class Settled {
     this.#placed = placed
     if (!placed) return
     for (const [name, value] of this.#constants(placed)) this.#constant.set(name, value)
-    // What was no constant so far may be one now.
+    // Calls that read constant fields can be evaluated only now.
     this.#called.clear()
   }
 
-  /** The fields that are never given another value than their first. */
+  /** The fields that always keep their initial values. */
   #constants({ machine: { state, handlers, routines }, comes = () => true }: Placed): Map<string, Value> {
     const found = new Map<string, Value>()
     for (const { name, initial } of state) {
@@ -52,7 +52,7 @@ export class Settled {
     return found
   }
 
-  /** The value of a condition on the configuration alone. */
+  /** The value of a condition, if it is constant. */
   settled(expr: TExpr): boolean | undefined {
     const value = this.value(expr)
     return typeof value === 'boolean' ? value : undefined
@@ -101,7 +101,7 @@ export class Settled {
     }
   }
 
-  /** What a function comes to that is asked about nothing but what is settled. */
+  /** The cached result of a call, if it is constant. */
   #result(call: TExpr & { kind: 'call' }): Value | undefined {
     if (this.#called.has(call)) return this.#called.get(call)
     const made = this.#worked(call)
@@ -121,7 +121,7 @@ export class Settled {
     }
   }
 
-  /** Whether an expression asks about nothing but what is settled, and its functions about nothing but that and what they are given. */
+  /** Whether an expression reads only constants, and the functions that it calls read only constants and their own locals. */
   #isClosed(expr: TExpr): boolean {
     const seen = new Set<TFn>()
     const isOpen = (part: TExpr, inside: boolean): boolean => {
@@ -136,7 +136,7 @@ export class Settled {
     return ![...within(expr)].some(part => isOpen(part, false))
   }
 
-  /** The arms that a subject may reach, where the configuration settles it. */
+  /** The arms of a match that remain reachable if its subject is constant. */
   arms<A extends { readonly pattern: TPattern; readonly where?: TExpr }>(
     subject: TExpr,
     arms: readonly A[],
@@ -149,7 +149,7 @@ export class Settled {
   }
 }
 
-/** These ask neither who a node is, nor about the world, nor what cannot be asked before a run. */
+/** The forms that can be evaluated before a run, because they read neither the node's identity nor the world. */
 const timeless: ReadonlySet<TExpr['kind']> = new Set<TExpr['kind']>([
   ...(['literal', 'const', 'call', 'builtin', 'record', 'case', 'none', 'some', 'not', 'negate', 'binary'] as const),
   ...(['is', 'if', 'quantified', 'with', 'get', 'index', 'set', 'list', 'map', 'setOf', 'listOf', 'mapOf'] as const),

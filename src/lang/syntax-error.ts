@@ -10,7 +10,7 @@ interface Stuck extends Attempt {
   readonly file: string
 }
 
-/** Says what was expected where the parser got stuck, with a hint where a frequent mistake explains it. */
+/** Reports the expected tokens at a syntax error, with a hint if a common mistake explains it. */
 export function syntaxError(stuck: Stuck): Diagnostic {
   const { tokens, at, column, rules, file } = stuck
   const token = tokens[at]
@@ -82,7 +82,7 @@ function methodHint({ tokens, at }: Stuck): string | undefined {
   )
 }
 
-/** What a line lacks at its end is noticed at the first token of the next. */
+/** A hint for an idiom of another language. An omission at the end of a line is detected at the first token of the next. */
 function habitHint({ tokens, at, column }: Stuck): string | undefined {
   const textOf = (part: readonly Token[]) =>
     part.map((one, i) => (one.span.end === part[i + 1]?.span.start ? one.text : `${one.text} `))
@@ -99,7 +99,7 @@ function habitHint({ tokens, at, column }: Stuck): string | undefined {
 const comparisons: ReadonlySet<string> = new Set(['==', '!=', '<', '<=', '>', '>=', 'in', 'subset', 'meets'])
 const quantifiers: ReadonlySet<string> = new Set(['forall', 'exists', 'no'])
 
-/** The innermost bracket that is still open: when a text ends too early, this is where to look. */
+/** A hint that names the innermost unclosed bracket. */
 function unclosed({ tokens, from, at }: Stuck): { readonly hint?: string } {
   const last = openBrackets(tokens, from, at).at(-1)
   return last ? { hint: `the \`${last.text}\` of line ${last.span.line} is not closed` } : {}
@@ -116,7 +116,7 @@ function openBrackets(tokens: readonly Token[], from: number, to: number): Token
   return open
 }
 
-/** Right behind the last token. */
+/** The empty span after the last token. */
 function endOf(tokens: readonly Token[]): Span {
   const last = tokens.at(-1)
   if (!last) return { start: 0, end: 0, line: 1, column: 1 }
@@ -126,7 +126,7 @@ function endOf(tokens: readonly Token[]): Span {
   return { start: last.span.end, end: last.span.end, line: last.span.line + lines.length - 1, column }
 }
 
-/** The words that begin a declaration, and what must follow for it to look like one. */
+/** The keywords that begin a declaration, each with the type of token that must follow it. */
 const itemWords: Readonly<Record<string, Token['type']>> = {
   ...{
     use: 'name',
@@ -158,7 +158,7 @@ function isItemStart(tokens: readonly Token[], at: number): boolean {
   return tokens[at + 1]?.type === itemWords[token.text]
 }
 
-/** Where the declarations begin that begin lines, outside of all brackets. */
+/** The token indices of the declarations that begin a line outside all brackets. */
 export function itemStarts(tokens: readonly Token[]): number[] {
   const starts: number[] = []
   let depth = 0
@@ -172,9 +172,9 @@ export function itemStarts(tokens: readonly Token[]): number[] {
 }
 
 /**
- * Where to go on after an error: the next declaration that begins a line and is not indented further than the one with the
- * error (an `fn` may also be a part of a machine). It may be the word that caused the error, or begin its line: a bracket
- * that was never closed makes the parser stumble over a declaration only after its first word.
+ * Error recovery: finds the next declaration that begins a line and is not indented further than the failed one (an `fn` may also be a
+ * member of a machine). It may begin the line of the error, since an unclosed bracket makes the parser fail only after the first word of
+ * the next declaration.
  */
 export function nextItem(
   tokens: readonly Token[],

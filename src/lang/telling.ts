@@ -2,7 +2,7 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Shape } from '../core/shape.ts'
 import type { Type } from './typed.ts'
 
-/** A place that may tell one node from another: nodes are not alike to who does this. */
+/** A source position that may distinguish nodes by their ids, and so break symmetry. */
 export interface Telling {
   readonly file: string
   readonly span: Span
@@ -11,7 +11,7 @@ export interface Telling {
 
 const naming = new WeakMap<Type, boolean>()
 
-/** Whether values of this type say something of nodes. */
+/** Whether values of this type can contain node ids. */
 export function namesNodes(type: Type): boolean {
   const known = naming.get(type)
   if (known !== undefined) return known

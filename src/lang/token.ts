@@ -6,11 +6,11 @@ export interface Token {
   readonly type: TokenType
   /** As written. */
   readonly text: string
-  /** Decoded: of numbers, floats and durations (in ms) a number, of texts and code what is between the quotes. */
+  /** The decoded value: a number (milliseconds for a duration), or the contents of a string or of quoted code. */
   readonly value: string | number
   readonly span: Span
   /** The `///` lines right above. */
   readonly doc: readonly string[]
-  /** A blank line stands between this and what comes before, comments included. */
+  /** Whether a blank line separates this token from the previous token or comment. */
   readonly afterBlank: boolean
 }

@@ -1,14 +1,14 @@
 import type { Span } from '../core/diagnostic.ts'
 
 /**
- * The syntax tree: what the parser makes and the formatter prints. Names are as written; `checked.ts` says what they
- * mean. Every node has its `span`; two trees are the same when they are equal without spans and comments.
+ * The syntax tree, which the parser builds and the formatter prints. Names are unresolved; `typed.ts` defines the resolved tree. Every
+ * node has a `span`. Two trees are equivalent if they are equal without spans and comments.
  */
 export interface TreeNode {
   readonly span: Span
 }
 
-/** One name as written, with its place. */
+/** An identifier as written. */
 export interface Ident extends TreeNode {
   readonly text: string
   /** Of a declaration as it is parsed: the text after `as`. */
@@ -54,7 +54,7 @@ export interface Cases extends TreeNode {
 
 export interface CaseDecl extends TreeNode {
   readonly name: Ident
-  /** A field without a name is called by its place: `_1`, `_2`. */
+  /** An unnamed field is named after its position: `_1`, `_2`. */
   readonly fields: readonly CaseField[]
 }
 
@@ -114,7 +114,7 @@ export interface FnDecl extends Documented {
   /** The body may assign the first parameter, whose final value is the result. `result` is then the type of that parameter. */
   readonly inout?: true
   readonly result: TypeExpr
-  /** `extern`: whoever runs the machine provides it. */
+  /** The host provides the body of an `extern` function. */
   readonly body: Expr | Block | (TreeNode & { readonly kind: 'extern' })
 }
 
@@ -135,7 +135,7 @@ export interface MachineDecl extends Documented {
 export interface MonitorDecl extends Documented {
   readonly kind: 'monitor'
   readonly name: Ident
-  /** No phases, timers, durable state; handlers have `at`; `always`/`sometimes` may speak of its state. */
+  /** A monitor has no phases, timers or durable state. Its handlers have `at`, and its properties may read its state. */
   readonly parts: readonly MachinePart[]
 }
 
@@ -236,7 +236,7 @@ export type Stmt =
 /** The whole right side may be a call of a routine; the checker decides whether a `call` is one. */
 export type Rhs = Expr
 
-/** `known[peer].votes`: a name and the way down from it. */
+/** An assignment target such as `known[peer].votes`: a variable and a path into it. */
 export interface Place extends TreeNode {
   readonly name: Ident
   readonly path: readonly (
@@ -323,7 +323,7 @@ export interface QuantRange extends TreeNode {
   readonly source: Source
 }
 
-/** What is iterated: a set, list or map (two names: key and value), or `1 .. n`. */
+/** The source of an iteration: a set, list or map (two names: key and value), or `1 .. n`. */
 export type Source = Expr | (TreeNode & { readonly kind: 'span'; readonly from: Expr; readonly to: Expr })
 
 export interface Generator extends TreeNode {
@@ -355,10 +355,10 @@ export type Pattern =
   | (TreeNode & { readonly kind: 'textPattern'; readonly value: string })
   | (TreeNode & { readonly kind: 'boolPattern'; readonly value: boolean })
 
-/** `always eventually`: again and again, for ever. */
+/** `always eventually` means infinitely often. */
 export type Temporal = 'always' | 'sometimes' | 'leadsTo' | 'eventually' | 'always eventually' | 'refines'
 
-/** How much a violation matters to whoever reads the report. Nothing else depends on it. */
+/** The severity of a violation, which affects only the report. */
 export type Severity = 'error' | 'warning' | 'note'
 
 export interface PropertyDecl extends Documented {
@@ -367,7 +367,7 @@ export interface PropertyDecl extends Documented {
   /** Absent: an error. */
   readonly severity?: Severity
   readonly name: Ident
-  /** `for n in nodes`: promised of each choice by itself. */
+  /** `for n in nodes`: the property must hold for each binding separately. */
   readonly each?: readonly QuantRange[]
   readonly condition: Expr
   /** `leadsTo name: condition ~> goal`. */

@@ -1,6 +1,6 @@
 import type { Arg, Documented, Expr, Ident, PropertyDecl, Source, TimerRef, TreeNode } from './tree-machine.ts'
 
-/** Models, mutants and scenarios: the part of the tree that says what is explored. */
+/** The syntax tree of stacks, models, mutants and scenarios. */
 
 export interface StackDecl extends Documented {
   readonly kind: 'stack'
@@ -30,11 +30,11 @@ export type ModelPart =
   | (Documented & { readonly kind: 'monitors'; readonly names: readonly Ident[] })
   | (Documented & { readonly kind: 'fair'; readonly strength: 'weak' | 'strong'; readonly words: readonly Ident[] })
   | (Documented & { readonly kind: 'expect'; readonly outcomes: readonly Outcome[] })
-  /** `within NAME: expr`: a bound; a state outside it is counted and judged, but not gone on from. */
+  /** `within NAME: expr`: a state constraint. A state outside it is counted and checked, but not expanded. */
   | (Documented & { readonly kind: 'within'; readonly name: Ident; readonly bound: Expr })
-  /** `begins NAME: expr`: the search begins where this first holds, on a calm way there from the start of all nodes. */
+  /** `begins NAME: expr`: the search begins where this first holds on a fault-free run from the start of all nodes. */
   | (Documented & { readonly kind: 'begins'; readonly name: Ident; readonly when: Expr })
-  /** `no deadlock unless expr`: wherever nothing but a fault can happen, the condition holds. */
+  /** `no deadlock unless expr`: the condition must hold in every state in which only faults are enabled. */
   | (Documented & { readonly kind: 'deadlock'; readonly unless?: Expr })
   /** `refines NAME: Model { here as there }`: every run, seen through the mapping, is one of that model, with stuttering. */
   | (Documented & {
@@ -61,7 +61,10 @@ export type WorldClause =
       readonly transport: 'datagram' | 'soup' | 'stream'
       readonly options: readonly LinkOption[]
     })
-  /** `partitions <= 1`, `kills <= 1`, `crashes <= 1`, `reboots <= 1`, `pauses <= 1`, `cuts <= 1` (one-way); `restarts` without a number: as often as it likes. */
+  /**
+   * `partitions <= 1`, `kills <= 1`, `crashes <= 1`, `reboots <= 1`, `pauses <= 1`, `cuts <= 1` (one-way). Without a number, the fault
+   * is unbounded.
+   */
   | (TreeNode & { readonly kind: 'faults'; readonly fault: Fault | 'kills'; readonly most?: number })
   | (TreeNode & { readonly kind: 'timersEarly'; readonly most: number })
   | (TreeNode & {
@@ -77,7 +80,7 @@ export type WorldClause =
     })
   /** `schedule { split {1}, {2, 3} heal crash 2 }`: these happen in this order, each at any time. */
   | (TreeNode & { readonly kind: 'schedule'; readonly acts: readonly Scheduled[] })
-  /** `operator SetExpected(votes in 3 .. 5) at any node <= 1`; without `<= n` as often as it likes. */
+  /** `operator SetExpected(votes in 3 .. 5) at any node <= 1`; unbounded without `<= n`. */
   | (TreeNode & {
       readonly kind: 'operator'
       readonly signal: Ident
@@ -99,9 +102,9 @@ export type WorldClause =
       readonly installed: Ident
       readonly multicast: Ident
       readonly deliver: Ident
-      /** What members say is delivered in every order, not in that in which they said it. */
+      /** Multicasts are delivered in every order, not only in the order of sending. */
       readonly anyOrder: boolean
-      /** The signal that lets a member speak in a new ring. */
+      /** The signal that lets a member multicast in a new ring. */
       readonly turns?: Ident
     })
   /** `gone after Leave`: a node that emits the signal goes down. */
@@ -136,7 +139,7 @@ export interface ScenarioDecl extends Documented {
   readonly configs: readonly Config[]
   readonly acts: readonly Act[]
 }
-/** What a world may have in its schedule. */
+/** The actions that a schedule may contain. */
 export type Scheduled = Extract<
   Act,
   { kind: 'heal' | 'split' | 'cut' | 'mend' | 'crash' | 'restart' | 'pause' | 'resume' | 'run' }

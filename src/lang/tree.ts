@@ -23,7 +23,7 @@ export interface FileTree extends TreeNode {
   readonly items: readonly Item[]
   /** `//` comments by position; `///` is in the `doc` of the item, part or field that follows (elsewhere a comment). */
   readonly comments: readonly Comment[]
-  /** Where something starts after a blank line, ascending. Like comments no part of the meaning: `format` keeps them. */
+  /** The offsets that follow a blank line, ascending. Only `format` needs them. */
   readonly gaps: readonly number[]
 }
 

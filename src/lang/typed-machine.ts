@@ -5,8 +5,8 @@ import type { Value } from '../core/value.ts'
 import type { MachineDecl, MonitorDecl, Severity, Temporal } from './tree.ts'
 
 /**
- * The checked tree: names resolved, types attached, arguments in order, conditions numbered. The generator and the
- * interpreter both work on this and only on this, so neither decides what a text means.
+ * The typed tree: names are resolved, types attached, arguments ordered and conditions numbered. The code generator and the interpreter
+ * both work on this tree, so neither has to resolve the source text.
  */
 export type Type =
   | Shape
@@ -69,7 +69,7 @@ export type TExpr =
       readonly fields: readonly { readonly name: string; readonly value: TExpr }[]
     })
   | (ExprBase & { readonly kind: 'get'; readonly base: TExpr; readonly name: string })
-  /** Of a map or a list (from 0); an absent key is a breach. */
+  /** Indexes a map or a list (from 0). An absent key is a runtime error. */
   | (ExprBase & { readonly kind: 'index'; readonly base: TExpr; readonly key: TExpr })
   | (ExprBase & { readonly kind: 'set' | 'list'; readonly items: readonly TExpr[] })
   | (ExprBase & { readonly kind: 'map'; readonly pairs: readonly { readonly key: TExpr; readonly value: TExpr }[] })
@@ -80,9 +80,9 @@ export type TExpr =
   // models, monitors' properties and scenarios only:
   /** A field (or `phase`) of one machine of a node. */
   | (ExprBase & { readonly kind: 'viewField'; readonly base: TExpr; readonly machine: string; readonly name: string })
-  /** What a function without parameters of one machine of a node comes to: `a.total`. */
+  /** A call of a parameterless function of one machine of a node: `a.total`. */
   | (ExprBase & { readonly kind: 'viewCall'; readonly base: TExpr; readonly machine: string; readonly fn: TFn })
-  /** What one machine of a node is configured with, as a record: `a.config`. */
+  /** The configuration of one machine of a node, as a record: `a.config`. */
   | (ExprBase & { readonly kind: 'viewConfig'; readonly base: TExpr; readonly machine: string })
   /** `a.id`, `a.up`, `a.paused`. */
   | (ExprBase & { readonly kind: 'viewId' | 'viewUp' | 'viewPaused'; readonly base: TExpr })
@@ -288,7 +288,7 @@ export interface TField {
   readonly shape: Shape
   readonly doc: readonly string[]
   readonly span: Span
-  /** Of configuration: absent when it must be given. */
+  /** A setting without a default is required. */
   readonly initial?: TExpr
 }
 
@@ -379,8 +379,8 @@ export interface TProperty {
   readonly condition: TExpr
   readonly goal?: TExpr
   /**
-   * `for n in nodes`. Then `condition` and `goal` are both `exists` over these ranges, which keeps them closed for
-   * whoever analyses them; their bodies are what is promised of each choice.
+   * `for n in nodes`. `condition` and `goal` are then both `exists` over these ranges, so that analyses see closed expressions. Their
+   * bodies form the property that must hold for each binding.
    */
   readonly each?: readonly TRange[]
   /** Declared in a monitor: its fields may be read. */

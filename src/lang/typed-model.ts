@@ -19,7 +19,7 @@ export interface TModel {
   readonly properties: readonly TModelProperty[]
   readonly fair: readonly TFair[]
   readonly bounds: readonly { readonly name: string; readonly condition: TExpr }[]
-  /** Where the search begins, on a calm way from the start of all nodes; absent: at their start. */
+  /** The search begins where this first holds on a fault-free run. If absent, it begins at the start of all nodes. */
   readonly begins?: { readonly name: string; readonly text: string; readonly condition: TExpr }
   /** `no deadlock`; `condition` describes the valid end states. */
   readonly deadlock?: { readonly text: string; readonly file: string; readonly condition: TExpr }
@@ -37,7 +37,7 @@ export interface TModelProperty extends TProperty {
   /** Of `refines`: the abstract model, whose only property is its own side of the mapping. */
   readonly abstract?: TModel
 }
-/** The world does not put off for ever what it could always (`weak`), or again and again (`strong`), do. */
+/** A fairness condition: an action that is enabled continuously (`weak`) or infinitely often (`strong`) eventually occurs. */
 export interface TFair {
   readonly strength: 'weak' | 'strong'
   readonly what: FairKind
@@ -51,10 +51,10 @@ export interface TGroup {
   readonly first: number
   readonly count: number
   readonly stack: TStack
-  /** By machine, what the model gives; `nodes` and groups in it are sets of node ids. */
+  /** The model's settings by machine. In them, `nodes` and groups are sets of node ids. */
   readonly configs: ReadonlyMap<string, readonly { readonly name: string; readonly value: TExpr }[]>
 }
-/** Budgets: a number, `Infinity` when the world may do it without end, 0 when it may not. */
+/** The environment of a model. A budget is `Infinity` if the fault is unbounded, and 0 if it is disabled. */
 export interface TWorld {
   readonly transport: 'datagram' | 'soup' | 'stream' | 'views' | 'none'
   readonly lossy: number
@@ -67,8 +67,8 @@ export interface TWorld {
   /** Timed clocks: a tick in milliseconds, in which each clock gains or loses at most `drift` parts in `per` of it. */
   readonly clocks?: { readonly tick: number; readonly drift: number; readonly per: number }
   /**
-   * Time as on real nodes: never explored, but played. A fault comes after `least` to `most` milliseconds; `tells` is heard by
-   * monitors ten times a second, `leaving` by a node that is about to be stopped.
+   * Continuous time, which can be simulated but not model-checked. A fault occurs every `least` to `most` milliseconds. Monitors receive
+   * `tells` ten times a second, and a node receives `leaving` before it is stopped.
    */
   readonly running?: {
     readonly least: number
@@ -76,13 +76,13 @@ export interface TWorld {
     readonly tells?: RecordShape
     readonly leaving?: RecordShape
   }
-  /** How long a message is under way at least and at most: durations. Timed and running worlds only. */
+  /** The minimum and maximum delay of a message. Timed and running worlds only. */
   readonly delay?: { readonly least: TExpr; readonly most: TExpr }
   /** Streams: the signal, with the field `peer` alone, that tells an end of a connection that it broke. */
   readonly notice?: RecordShape
   /** A node that emits this signal goes down before anything else happens; it is no fault. */
   readonly gone?: RecordShape
-  /** What happens in this order, each at any time. */
+  /** Actions that occur in this order, each at any time. */
   readonly schedule: readonly TScheduled[]
   readonly operators: readonly TOperator[]
   /** Absent where there is one initial state. */
@@ -92,7 +92,7 @@ export interface TWorld {
     readonly multicast: RecordShape
     readonly deliver: RecordShape
     readonly anyOrder: boolean
-    /** Given to each member of a new ring once; in any order, when it may have heard others already. */
+    /** Each member of a new ring receives this once, in any order, and possibly after the multicasts of others. */
     readonly turns?: RecordShape
   }
 }
@@ -111,7 +111,7 @@ export interface TOperator {
   readonly at?: TExpr
   readonly most: number
 }
-/** Each of the nodes takes the signal once, after its start; of the states that result, those count where `where` holds. */
+/** Each node receives the signal once after its start. The resulting states that satisfy `where` are the initial states. */
 export interface TInitially extends Omit<TOperator, 'most'> {
   readonly where?: { readonly text: string; readonly file: string; readonly condition: TExpr }
 }

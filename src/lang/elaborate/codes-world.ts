@@ -41,7 +41,7 @@ model Few {
 }${more}`
 const adding = 'world { operator Add at any node <= 2 }'
 
-/** MU070 and up: what the checker finds in worlds. */
+/** MU070 and above: diagnostics about worlds and models. */
 export const worldCodes: Readonly<Record<string, CodeText>> = {
   MU070: {
     title: 'conflicting world clauses',

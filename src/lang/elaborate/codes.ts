@@ -6,7 +6,7 @@ const rest = '  on out {\n    become Dark\n  }'
 const on = (body: string) =>
   lamp(`  on Press {\n    become Bright\n    arm out\n    count := count + 1\n    ${body}\n  }\n${rest}`)
 
-/** MU020 and up: what the checker finds. Each has a text that gives it, and one that is put right. */
+/** MU020 to MU069: diagnostics of the type checker. */
 export const meaningCodes: Readonly<Record<string, CodeText>> = {
   MU020: {
     title: 'unknown name',

@@ -8,7 +8,7 @@ import { unknown } from './types.ts'
 
 export { didYouMean }
 
-/** What an upper-case name of a module stands for. */
+/** The symbol table entry of a capitalised top-level name. */
 export type Meaning =
   | {
       readonly kind: 'type'
@@ -33,7 +33,7 @@ export interface SourceTree {
   readonly file: string
   readonly text: string
   readonly tree: FileTree
-  /** Of each declaration what hashes are made of (`bareTexts`), where that is known already. */
+  /** The tokens of each declaration, for hashing (`bareTexts`), if they are cached. */
   readonly bare?: readonly string[]
 }
 
@@ -50,9 +50,9 @@ export interface Module {
   readonly file: string
   readonly text: string
   readonly tree: FileTree
-  /** Of each declaration its tokens (`bareTexts`). */
+  /** The tokens of each declaration (`bareTexts`). */
   readonly bare: () => readonly string[]
-  /** Declared here, and (with `use`) visible here. */
+  /** `own` holds the symbols declared here; `visible` adds the imported ones. */
   readonly own: Map<string, Meaning>
   readonly visible: Map<string, Meaning>
   readonly consts: Map<string, Const>
@@ -62,16 +62,16 @@ export interface Module {
   readonly spellings: Map<string, string>
 }
 
-/** Everything that was checked so far; machines, stacks and models are made on demand, each once. */
+/** The state of the type checker for the whole program. */
 export interface Program {
-  /** By the field of a record. */
+  /** Default values, keyed by record field. */
   readonly defaults: Map<object, TExpr>
   readonly modules: Map<string, Module>
   readonly diagnostics: Diagnostic[]
   readonly machines: Map<string, TMachine>
   readonly stacks: Map<StackDecl, TStack>
   readonly models: Map<string, TModel>
-  /** Where machines name the functions and settings that properties read: those are used, too. */
+  /** The declarations of functions and settings that properties read, which therefore count as used. */
   readonly viewed: Set<Span>
   readonly references: SerialisedReference[]
 }
@@ -92,7 +92,7 @@ export interface MachineScope {
   readonly sites: Site[]
   readonly sends: Set<RecordShape>
   readonly emits: Set<RecordShape>
-  /** Names that something reads, writes, calls or arms; what is never here is unused. */
+  /** The names that are read or called; `written` has those that are assigned or armed. Warnings about unused names rely on both. */
   readonly read: Set<string>
   readonly written: Set<string>
 }
@@ -112,7 +112,7 @@ export interface Local extends Slot {
   readonly span: Span
 }
 
-/** Where an expression or a statement stands. */
+/** The context in which an expression or a statement is checked. */
 export interface Scope {
   readonly program: Program
   readonly module: Module
@@ -127,10 +127,10 @@ export interface Scope {
   readonly result?: Type
   /** In a function with an `inout` parameter: its variable, which every `return` yields. */
   readonly inout?: Local
-  /** What to say of names that somebody may expect here, and that are not bound. */
+  /** Hints for names that a user may expect to be bound here, but that are not. */
   readonly hints?: ReadonlyMap<string, string>
   readonly locals: ReadonlyMap<string, Local>
-  /** Slots given out in this body so far. */
+  /** The number of slots allocated in this body for each name. */
   readonly slots: Map<string, number>
   /** Slots that were read, for warnings. */
   readonly usedSlots: Set<string>
@@ -205,7 +205,7 @@ export function fresh(scope: Omit<Scope, 'locals' | 'slots' | 'usedSlots'>): Sco
   return { ...scope, locals: new Map(), slots: new Map(), usedSlots: new Set() }
 }
 
-/** For a hint: what brings in a name that another module declares, or else the nearest of some names. */
+/** A hint for an unknown name: the `use` line that would import it, or else the most similar of `names`. */
 export function nameHint(
   { program, module }: Pick<Scope, 'program' | 'module'>,
   wanted: string,

@@ -9,7 +9,7 @@ import { memberName } from './source-names.ts'
 
 type Part<K extends MachinePart['kind']> = Extract<MachinePart, { kind: K }>
 
-/** For each input and phase exactly one handler or `ignore`; `ignore any` takes what is left of its phases. */
+/** Checks that each input has exactly one handler or `ignore` in each phase. `ignore any` covers the remaining inputs of its phases. */
 export function coverage(
   scope: Scope,
   decl: MachineDecl | MonitorDecl,
@@ -95,7 +95,7 @@ export function coverage(
   return made
 }
 
-/** Warnings about what a machine declares and nothing uses. */
+/** Warns about unused members of a machine. */
 export function warnUnused(scope: Scope, machine: MachineScope, decl: MachineDecl | MonitorDecl): void {
   for (const part of decl.parts) {
     if ((part.kind === 'fn' || part.kind === 'routine') && !machine.read.has(`${part.name.text}()`))

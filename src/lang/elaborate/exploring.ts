@@ -4,7 +4,7 @@ import { excerpt, report, type Scope } from './context.ts'
 import { exprOf } from './expr.ts'
 import { bool } from './types.ts'
 
-/** `no deadlock`, and what it, `initially` and `await` cannot be combined with. */
+/** Elaborates `no deadlock`. */
 
 export function deadlockOf(
   scope: Scope,
@@ -19,7 +19,7 @@ export function deadlockOf(
   }
 }
 
-/** Refuses what would have no single meaning. */
+/** Rejects clauses that conflict with `no deadlock`, `initially` or `await`. */
 export function refuseClashes(scope: Scope, model: TModel, span: Expr['span']): void {
   if (model.begins && model.world.initially)
     report(scope, 'MU070', span, '`begins` follows one run, so it cannot be combined with `initially`')

@@ -31,7 +31,7 @@ import {
   unknown,
 } from './types.ts'
 
-/** An expression of the type that is wanted; reports what does not fit. */
+/** Checks an expression against an expected type, and reports a mismatch. */
 export function exprOf(scope: Scope, expr: Expr, wanted: Type, what = 'this'): TExpr {
   const made = infer(scope, expr, wanted)
   if (fits(made.type, wanted)) return made
@@ -40,7 +40,7 @@ export function exprOf(scope: Scope, expr: Expr, wanted: Type, what = 'this'): T
   return failed(expr.span)
 }
 
-/** An expression, and its type. `wanted` helps where the text alone does not tell: `{}`, `None`, cases, numbers for nodes. */
+/** Infers the type of an expression. The expected type `wanted` disambiguates `{}`, `None`, variants and numbers used as node ids. */
 export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
   const { span } = expr
   switch (expr.kind) {
@@ -307,7 +307,7 @@ export function bindRanges(scope: Scope, written: readonly QuantRange[]): { rang
   return { ranges, scope: inner }
 }
 
-/** Two branches of one type; the one that tells more goes first. */
+/** Checks two expressions that must have the same type. One whose type needs a context, such as `{}`, is checked second. */
 export function alike(scope: Scope, a: Expr, b: Expr, wanted?: Type): readonly [TExpr, TExpr] {
   const vague = (expr: Expr) =>
     expr.kind === 'empty' ||
@@ -339,7 +339,7 @@ export function sourceExpr(scope: Scope, source: Source): TExpr {
   return made
 }
 
-/** Binds the names of a `for` over what it goes through: one for sets and lists, two (or one, the key) for maps. */
+/** Binds the variables of a `for`: one for a set or list; the key, and optionally the value, for a map. */
 export function bindElements(scope: Scope, names: readonly Ident[], type: Type): { scope: Scope; slots: Slot[] } {
   refuseRepeatedNames(scope, names)
   const parts = elements(type) ?? [unknown, unknown]

@@ -8,7 +8,7 @@ import { declaredAs } from './source-names.ts'
 import { elaborateBlock } from './stmt.ts'
 import { show, unknown } from './types.ts'
 
-/** A function's head; its body comes when all heads are known, since functions may call each other. */
+/** Elaborates a function's signature. Bodies are checked once all signatures are known, since functions may call each other. */
 export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): TFn {
   refuseRepeatedNames(
     scope,
@@ -74,7 +74,7 @@ export function bodyOf(scope: Scope, decl: FnDecl, made: TFn): TFn['body'] {
   return { block }
 }
 
-/** Routines do not call themselves, directly or through others: every step ends. */
+/** Rejects direct and indirect recursion of routines, so that every step terminates. */
 export function refuseRecursion(scope: Scope, routines: readonly RoutineDecl[], machine: MachineScope): void {
   const calls = new Map(
     routines.map(one => [one.name.text, callsIn(one.body).filter(name => machine.routines.has(name))]),

@@ -11,8 +11,8 @@ export interface Group extends Placed<Nodes & { readonly stack: Ident; readonly 
 }
 
 /**
- * The groups of the last of some models, each derived from the one before. A model with a `nodes` line without `of`
- * changes the groups that it names and keeps the others; one whose lines all have `of` lists its groups anew.
+ * The node groups of the last model in a chain of derivation. A model with a `nodes` line without `of` changes the groups that it names
+ * and keeps the others. If all its lines have `of`, they replace the inherited groups.
  */
 export function groupsOf(program: Program, chain: readonly { decl: ModelDecl; module: Module }[]): Group[] {
   let groups: Group[] = []
@@ -71,7 +71,7 @@ function noGroup({ group, count = 1 }: Nodes, groups: readonly Group[]): [messag
   return ['there are several groups', `name one: \`nodes ${names[0] ?? 'name'}: ${count}\``]
 }
 
-/** Only where the lines look like a change of some groups: who brings new names lays the nodes out anew. */
+/** Warns when a derived model drops groups, unless its new group names suggest a deliberate new layout. */
 function warnDropped(where: Where, decl: ModelDecl, before: readonly Group[], now: readonly Group[]): void {
   const [old, kept] = [before.map(nameOf), now.map(nameOf)]
   const dropped = old.filter(name => !kept.includes(name))

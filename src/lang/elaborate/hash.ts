@@ -34,7 +34,7 @@ export function hashOf(
   return hash.digest('hex')
 }
 
-/** The tokens of each declaration of a file, a line each: what is the same however it is laid out and whatever it remarks. */
+/** The tokens of each declaration of a file, on one line each. The result is independent of layout and comments. */
 export function bareTexts(text: string, tree: FileTree): string[] {
   return tree.items.map(({ span }) => {
     const { tokens } = lex(text.slice(span.start, span.end), '')

@@ -6,7 +6,7 @@ import { fits } from './types.ts'
 
 const bare = 'a machine refers to its own fields without a prefix: `count`, `config.peers`; its node is `self`'
 
-/** For a name that exists, but is reached in another way from here. */
+/** A hint for a name that exists, but needs another syntax in this scope. */
 export function placeHint({ hints, machine, model, module, configuring }: Scope, name: string): string | undefined {
   if (hints?.has(name)) return hints.get(name)
   if (machine?.config.has(name)) return `write \`config.${name}\``
@@ -37,7 +37,7 @@ export function writeHint({ machine, locals }: Scope, name: string): string {
   )
 }
 
-/** For a dot behind what is no record. */
+/** A hint for a field access on a value that is not a record. */
 export function fieldsHint({ model }: Scope, base: TExpr, name: string): string | undefined {
   if (base.kind === 'self') return bare
   if (base.type.kind === 'option') return 'it may be `None`: use `match`, or `?? otherwise`'

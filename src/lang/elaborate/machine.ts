@@ -28,7 +28,7 @@ import { phaseType } from './views.ts'
 
 type Part<K extends MachinePart['kind']> = Extract<MachinePart, { kind: K }>
 
-/** A machine or a monitor, checked whole: each part, then that every input has one handler in every phase. */
+/** Checks a machine or a monitor: first each member, then that every input has one handler in every phase. */
 export function elaborateMachine(program: Program, module: Module, written: MachineDecl | MonitorDecl): TMachine {
   const included = includedBy({ program, module }, written)
   const decl = { ...written, parts: membersOf({ program, module }, written) }

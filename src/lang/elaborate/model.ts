@@ -214,7 +214,9 @@ function ownProperties(fresh: () => Scope, decl: ModelDecl, level: number, refin
     }))
 }
 
-/** An abstract model without what it refines in turn, which may be the one that asks. Its errors are reported where it is declared. */
+/**
+ * Elaborates an abstract model without its own `refines` clauses, which could form a cycle. Its errors are reported at its declaration.
+ */
 function behaviourOf(program: Program, module: Module, decl: ModelDecl): { model: TModel; names: ModelScope } {
   const model = elaborateModel({ ...program, diagnostics: [] }, module, decl, undefined, false)
   return { model, names: modelScope(program, model.groups, model.monitors) }
@@ -319,7 +321,7 @@ function configsOf(
     const of = made.get(machine.name) ?? []
     made.set(machine.name, [...of.filter(one => one.name !== name), { name, value }])
   }
-  // A stack that is not there was reported.
+  // An unknown stack has been reported already.
   for (const { part: config, module } of stack.machines.length > 0 ? configs : []) {
     const scope = { ...group, module }
     block =

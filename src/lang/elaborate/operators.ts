@@ -7,7 +7,7 @@ import { bool, duration, float32, int, isOrdered, isUnknown, join, nodeId, setOf
 
 type Binary = Extract<Expr, { kind: 'binary' }>
 
-/** Each operator by what it works on; `wanted` reaches the operands of those that keep the type. */
+/** Checks a binary operation. The expected type is passed to the operands of operators that preserve their type. */
 export function binaryExpr(scope: Scope, expr: Binary, wanted?: Type): TExpr {
   const { op, left, right, span } = expr
   const make = (of: TOp, a: TExpr, b: TExpr, type: Type): TExpr => ({
@@ -68,7 +68,7 @@ export function binaryExpr(scope: Scope, expr: Binary, wanted?: Type): TExpr {
   }
 }
 
-/** Whether the right side of `??` is an option itself; asked on the side, so that nothing is reported twice. */
+/** Whether the right operand of `??` is itself an option. Diagnostics are discarded, so that none is reported twice. */
 function isOption(scope: Scope, right: Expr, type: Type): boolean {
   if (right.kind === 'upper') return right.name.text === 'None'
   const quiet = { ...scope, program: { ...scope.program, diagnostics: [] }, slots: new Map(scope.slots) }
@@ -87,7 +87,7 @@ function membership(scope: Scope, { left, right, span }: Binary, positive: boole
   return { kind: 'binary', op: `${positive ? 'in' : 'notIn'}${where}`, left: a, right: b, type: bool, span }
 }
 
-/** By the type of the left side: what the operator does, what it wants on the right, what it gives. */
+/** Resolves an overloaded arithmetic operator by the type of its left operand. */
 function arithmetic(scope: Scope, { left, right, span }: Binary, op: BinaryOp, wanted?: Type): TExpr {
   const keeps = wanted && ['set', 'list', 'map', 'duration', 'float32'].includes(wanted.kind) ? wanted : undefined
   const vague = left.kind === 'empty' || (left.kind === 'list' && left.items.length === 0)

@@ -1,7 +1,7 @@
 import type { Span } from '../../core/diagnostic.ts'
 import { type Module, type Program, warn } from './context.ts'
 
-/** A property or bound, with the place of its model in the chain of derivation: 0 is the base of all. */
+/** A property or bound. `level` is the index of its model in the chain of derivation, with 0 for the root. */
 export interface Declared<T extends { readonly name: string }> {
   readonly name: string
   readonly span: Span
@@ -12,10 +12,7 @@ export interface Declared<T extends { readonly name: string }> {
   readonly elaborate: () => T
 }
 
-/**
- * The declarations that no derived model overrides. Namesakes that remain are all kept: the last under its own name, and
- * the others with a number, so that a report can tell them apart.
- */
+/** The declarations that no derived model overrides. If several have one name, the last keeps it and the others get a numeric suffix. */
 export function inEffect<T extends { readonly name: string }>(program: Program, all: readonly Declared<T>[]): T[] {
   const names = new Set(all.map(one => one.name))
   return [...names].flatMap(name => {

@@ -7,7 +7,7 @@ import { firstAt, refuseRepeatedNames } from './repeats.ts'
 import { named } from './source-names.ts'
 import { bool, isUnknown, join, show, unknown } from './types.ts'
 
-/** A pattern against a type, and the scope with what it binds. */
+/** Checks a pattern against a type, and returns the scope extended by its bindings. */
 export function elaboratePattern(scope: Scope, pattern: Pattern, type: Type): { pattern: TPattern; scope: Scope } {
   refuseRepeatedNames(scope, namesIn(pattern))
   return patternOf(scope, pattern, type)
@@ -110,7 +110,7 @@ export function elaborateMatch(scope: Scope, expr: Extract<Expr, { kind: 'match'
   return { kind: 'match', subject, arms, type: type ?? unknown, span: expr.span }
 }
 
-/** Every value has an arm, and every arm a value. */
+/** Checks that a match is exhaustive and has no unreachable arm. */
 export function exhaustive(
   scope: Scope,
   type: Type,

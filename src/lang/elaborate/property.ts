@@ -52,7 +52,7 @@ function outOfReach(scope: Scope, { name, condition }: PropertyDecl): Map<string
   return new Map(ranges.flatMap(range => range.names.map(one => [one.text, hint])))
 }
 
-/** Its condition is elaborated with the model that uses the monitor; here only its place is kept. */
+/** Elaborates a property that a machine or monitor declares, in a scope without nodes. */
 export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string): TProperty {
   const inner: Scope = {
     ...scope,
@@ -68,7 +68,7 @@ export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string):
   return {
     ...rest,
     monitor,
-    // Checkpoints know a property by its text.
+    // Checkpoints identify a property by its text.
     ...(!each && { text: excerpt(scope.module, part.condition.span) }),
     condition: seenFromOutside(condition, monitor),
     ...(goal && { goal: seenFromOutside(goal, monitor) }),
@@ -76,7 +76,7 @@ export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string):
   }
 }
 
-/** A monitor's property is judged with the model's: its own fields are then those of one monitor among others. */
+/** Rewrites a monitor's property for evaluation in a model: reads of its own fields become `monitorField` expressions. */
 function seenFromOutside(expr: TExpr, monitor: string): TExpr {
   const kept = ['type', 'targetType', 'result', 'span', 'shape']
   // The monitor's functions are copied too, as functions without an owner; they may call themselves.

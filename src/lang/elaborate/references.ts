@@ -13,7 +13,7 @@ import { declaredAs, isNamed, memberName, named, sourceNameOf } from './source-n
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
 import { dotOfView, groupNamed, viewWords } from './views.ts'
 
-/** What names in expressions refer to: values, cases, records, functions, fields. */
+/** Resolves a lower-case name: a local, a field, `self`, `phase`, a constant or a group. */
 
 export function nameExpr(scope: Scope, name: Ident): TExpr {
   const { span } = name
@@ -127,7 +127,7 @@ function recordExpr(scope: Scope, name: Ident, shape: RecordShape, args: readonl
   return { kind: 'record', shape, fields: argsInOrder(scope, name, shape.fields, args, span), type: shape, span }
 }
 
-/** The enum that a case belongs to: the wanted one first, else the only visible one that has it. */
+/** The enum that has a variant: the expected type if it does, otherwise the only visible one. */
 export function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefined {
   const target = wanted?.kind === 'option' ? wanted.of : wanted
   if (target?.kind === 'enum' && target.cases.some(one => isNamed(one, name.text))) return target
@@ -150,7 +150,7 @@ export function asFields(params: readonly Slot[]): { readonly name: string; read
   return params.map(one => declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }))
 }
 
-/** Arguments by place first, then by name; each field once. */
+/** Matches positional and named arguments to fields, and returns them in the order of declaration. */
 export function argsInOrder(
   scope: Scope,
   name: Ident,
@@ -193,7 +193,7 @@ export function argsInOrder(
   return fields.map(field => given.get(field.name) ?? { ...(defaults.get(field) ?? failed(span)), span })
 }
 
-/** What is left is given to a step, not to a function; of a timer that fires at any time of a range it is not known. */
+/** Rejects `left(t)` outside handlers and routines, and for a timer whose duration is a range. */
 function refuseLeftOf(scope: Scope, timer: TTimer, span: Expr['span']): void {
   if (!scope.effects)
     report(scope, 'MU072', span, '`left` is allowed only in handlers and routines', 'pass it on as a value')

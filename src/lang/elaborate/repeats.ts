@@ -34,7 +34,7 @@ export function refuseRepeats(where: Where, all: readonly Given[]): void {
   }
 }
 
-/** Of names that one header or pattern binds, the second would hide the first. */
+/** Rejects a name that one header or pattern binds twice. */
 export function refuseRepeatedNames(where: Where, names: readonly Ident[]): void {
   checkSourceNames(where, names)
   refuseRepeats(

@@ -4,7 +4,7 @@ import { nameHint, report, type Scope } from './context.ts'
 import { recordNamed } from './names.ts'
 import { argsInOrder } from './references.ts'
 
-/** The acts of a schedule; what can never happen as it is written is refused. */
+/** Checks the actions of a schedule, and rejects impossible ones. */
 export function scheduleOf(scope: Scope, clause: Extract<WorldClause, { kind: 'schedule' }>): TScheduled[] {
   return clause.acts.flatMap((act): TScheduled[] => {
     for (const id of new Set(nodesOf(act)))
@@ -45,7 +45,7 @@ function runOf(scope: Scope, act: Extract<Scheduled, { kind: 'run' }>): TSchedul
   return [{ kind: 'run', signal: found.shape, args, at: act.at, span: act.span }]
 }
 
-/** Whether a machine has something to say about a signal. */
+/** Whether a machine handles or explicitly ignores a signal. */
 export function hears(scope: Scope, machine: string, signal: string): boolean {
   const found = scope.model?.machine(machine)
   return [...(found?.handlers ?? []), ...(found?.ignores ?? [])].some(one => one.shape?.name === signal)

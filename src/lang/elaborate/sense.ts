@@ -5,10 +5,10 @@ import type { TMachine, TWorld } from '../typed.ts'
 import { report, type Scope, warn } from './context.ts'
 import { show } from './types.ts'
 
-/** The clause of each kind that counts, where it was written. */
+/** The effective clause of each kind, with the scope in which it was written. */
 export type Written = ReadonlyMap<string, { readonly clause: WorldClause; readonly scope: Scope }>
 
-/** Refuses clauses that make no sense together: each would be passed over, or stop the world. */
+/** Rejects combinations of world clauses that would have no effect or would block the world. */
 export function refuseNonsense(world: Omit<TWorld, 'operators'>, written: Written): void {
   const { clocks, delay, transport } = world
   const complain = (kind: string, message: string, hint?: string) => {
@@ -49,7 +49,7 @@ export function refuseNonsense(world: Omit<TWorld, 'operators'>, written: Writte
     complain('schedule', 'members of a view answer at once: none of them can be paused')
 }
 
-/** `left(t)` is known where time is: a model whose machines ask for it has timed clocks. */
+/** Rejects `left(t)` in a model without timed clocks. */
 export function refuseLeft(scope: Scope, world: TWorld, span: Span): void {
   if (world.clocks) return
   const names = new Set([...(scope.model?.groups.values() ?? [])].flat())
@@ -68,7 +68,7 @@ export function refuseLeft(scope: Scope, world: TWorld, span: Span): void {
 
 type Where = Pick<Scope, 'program' | 'module'>
 
-/** A stack routes by name, whichever module declared it; two declarations with the same fields are one to it. */
+/** Warns about two declarations with one name and different fields in a stack, which routes inputs by name alone. */
 export function warnNamesakes(where: Where, decl: StackDecl, machines: readonly TMachine[]): void {
   const first = new Map<string, { readonly fields: string; readonly machine: string }>()
   for (const { name: machine, handlers, ignores, sends, emits } of machines) {

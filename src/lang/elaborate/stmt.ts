@@ -12,7 +12,7 @@ import { memberName, named } from './source-names.ts'
 import { callAsAssignment, ifAsMatch, withBoundGuards } from './sugar.ts'
 import { bool, duration, fits, int, isUnknown, nodeId, setOf, show, unknown } from './types.ts'
 
-/** The statements of a body, in order; later ones see what earlier ones bound. */
+/** Checks the statements of a block in order, each in the scope of the earlier bindings. */
 export function elaborateBlock(scope: Scope, block: Block): TStmt[] {
   let inner = scope
   const made: TStmt[] = []

@@ -1,6 +1,6 @@
 import type { Block, Expr, FnDecl, Pattern, Place, Stmt } from '../tree.ts'
 
-// Forms that are defined by other forms. They are rewritten before types are checked, so no later stage knows them.
+// Syntactic sugar. These forms are rewritten before their types are checked, so no later stage sees them.
 
 type Of<T, Kind> = Extract<T, { readonly kind: Kind }>
 

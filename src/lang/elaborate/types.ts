@@ -1,7 +1,7 @@
 import type { EnumShape, Field, RecordShape, Shape } from '../../core/shape.ts'
 import type { Type } from '../typed.ts'
 
-/** What an expression has whose mistake was reported already: it goes with everything, so that one mistake is one message. */
+/** The error type, given to an expression whose error has been reported. It is compatible with every type, to avoid follow-up errors. */
 export const unknown: Type = { kind: 'opaque', name: '?' }
 
 export const bool: Shape = { kind: 'bool' }
@@ -23,7 +23,7 @@ export function isUnknown(type: Type): boolean {
   return type === unknown
 }
 
-/** As the language writes it. */
+/** Prints a type in source syntax. */
 export function show(type: Type): string {
   switch (type.kind) {
     case 'int':
@@ -48,7 +48,7 @@ export function show(type: Type): string {
   }
 }
 
-/** Whether a value of `from` may stand where `to` is wanted. Ranges of ints are checked at run time. */
+/** Whether `from` is assignable to `to`. Ranges of ints are checked at run time. */
 export function fits(from: Type, to: Type): boolean {
   if (isUnknown(from) || isUnknown(to)) return true
   if (from.kind !== to.kind) return false
@@ -71,7 +71,7 @@ export function fits(from: Type, to: Type): boolean {
   }
 }
 
-/** The wider of two types that go together: `0..3` and `5..7` make `int`. */
+/** The common supertype of two compatible types: `0..3` and `5..7` give `int`. */
 export function join(a: Type, b: Type): Type {
   if (isUnknown(a)) return b
   if (a.kind === 'int' && b.kind === 'int' && (a.min !== b.min || a.max !== b.max)) return int
@@ -82,14 +82,14 @@ export function isOrdered(type: Type): boolean {
   return ['int', 'duration', 'text', 'node', 'float32'].includes(type.kind) || isUnknown(type)
 }
 
-/** What iterating gives: one value, or key and value of a map. */
+/** The types that an iteration binds: the item, or the key and value of a map. */
 export function elements(type: Type): readonly Type[] | undefined {
   if (type.kind === 'set' || type.kind === 'list') return [type.of]
   if (type.kind === 'map') return [type.key, type.of]
   return isUnknown(type) ? [unknown, unknown] : undefined
 }
 
-/** A record whose fields come later, since types may speak of each other. */
+/** A record type whose fields are filled in later, since types may be mutually recursive. */
 export function emptyRecord(name: string, tag: boolean): RecordShape & { fields: Field[] } {
   return { kind: 'record', name, tag, fields: [] }
 }

@@ -5,7 +5,7 @@ import { didYouMean, failed, report, type Scope } from './context.ts'
 import { declaredAs, isNamed, named, sourceNameOf } from './source-names.ts'
 import { bool, listOf, nodeId, setOf, show } from './types.ts'
 
-/** What a property may speak of beside its own names. */
+/** The predefined names in a property. */
 export function viewWords(scope: Scope): string[] {
   return ['nodes', 'alive', 'healed', ...(scope.model?.groups.keys() ?? [])]
 }
@@ -31,9 +31,9 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
   if (base.type.kind !== 'view') return base
   const machines = base.type.machines
   const groups = [...(scope.model?.groups ?? [])]
-  // A stack that is not there was reported.
+  // An unknown stack has been reported already.
   if (groups.some(([, of]) => of.length === 0)) return failed(span)
-  // A machine that is named may have a field of the same name as what every node has.
+  // In `n.Machine.id`, a field of the machine shadows the built-in `id`, `up` or `paused`.
   const [only] = machines
   const own = base.type.named && only !== undefined && ofEveryNode.includes(name.text)
   const field = own ? partOf(scope, only, base, name, span) : undefined
@@ -132,7 +132,7 @@ function configType(machine: TMachine): RecordShape {
 
 const phaseTypes = new Map<string, Type>()
 
-/** The phases of a machine as a type: one object a machine, so that two mentions of it are the same type. */
+/** The enum of a machine's phases. It is interned, because enums are compared by identity. */
 export function phaseType(machine: TMachine['decl']): Type & { kind: 'enum' } {
   const phases = machine.parts.flatMap(part => (part.kind === 'phases' ? part.names : []))
   const name = `${machine.name.text}Phase`

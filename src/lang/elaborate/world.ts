@@ -22,7 +22,7 @@ import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } 
 
 type Part<K extends ModelPart['kind']> = Extract<ModelPart, { kind: K }>
 
-/** A part with the module it was written in: a base may lie elsewhere. */
+/** A part of a model with the module that declares it, since a base model may be in another module. */
 export interface Placed<T> {
   readonly part: T
   readonly module: Module
@@ -152,7 +152,7 @@ function linksOf(scope: Scope, clause: Extract<WorldClause, { kind: 'links' }>):
   }
 }
 
-/** The signal that tells of a broken connection: heard by some node, and with nothing but who was at the other end. */
+/** Checks the signal that reports a broken connection: a machine must handle it, and its only field is `peer`. */
 function noticeOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   const [field, second] = record?.sort === 'signal' ? record.shape.fields : []
@@ -172,7 +172,7 @@ function noticeOf(scope: Scope, signal: Ident): RecordShape | undefined {
   return record.shape
 }
 
-/** What may have happened last in a running world: the cases of the enum that `tells` has to have. */
+/** The kinds of the latest event under `clocks running`. The field `last` of the `tells` signal must have these variants. */
 export const disturbances = ['Boots', 'Dies', 'Leaves', 'Splits', 'Cuts', 'Pauses', 'Heals', 'Resumes'] as const
 
 function runningOf(
@@ -185,7 +185,7 @@ function runningOf(
   return { least, most, ...(told && { tells: told }), ...(left && { leaving: left }) }
 }
 
-/** The signal that tells monitors of the time: how long nothing was done, what that was, and who should be together. */
+/** Checks the periodic signal for monitors, which carries the time since the latest event, its kind, and the network's components. */
 function tickOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   const shapes = new Map(record?.shape.fields.map(field => [field.name, field.shape]))
@@ -211,7 +211,7 @@ function signalHint(scope: Scope, { text }: Ident): string | undefined {
   return scope.module.visible.has(text) ? undefined : nameHint(scope, text, scope.module.visible.keys())
 }
 
-/** A signal that says nothing but that it came. */
+/** Resolves a signal that must have no fields. */
 function wordlessOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   if (record?.sort === 'signal' && record.shape.fields.length === 0) return record.shape
@@ -282,7 +282,7 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
   return { signal: record.shape, choices, ...(at && { at }) }
 }
 
-/** An operator that speaks to nodes whose machines do not listen would change nothing, and nobody would notice. */
+/** Rejects an operator signal that no machine of the target nodes handles, since it would silently have no effect. */
 function refuseUnheard(scope: Scope, clause: Injecting): void {
   const group = clause.at?.kind === 'name' ? clause.at.name.text : undefined
   for (const [name, machines] of scope.model?.groups ?? []) {
@@ -297,7 +297,7 @@ function refuseUnheard(scope: Scope, clause: Injecting): void {
   }
 }
 
-/** Who is to go says so itself. */
+/** Resolves the signal of `gone after`, which some machine must emit. */
 function goneOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
   const emits = (name: string) => [...(scope.model?.machine(name)?.emits ?? [])].some(one => one.name === signal.text)
@@ -306,7 +306,7 @@ function goneOf(scope: Scope, signal: Ident): RecordShape | undefined {
   return wordlessOf(scope, signal)
 }
 
-/** Those who do not hear it have no turns. */
+/** Resolves the signal of `turns`, which some machine must handle. */
 function turnsOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
   if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))

@@ -1,4 +1,4 @@
-/** Names that other languages have, each with what stands for it here. */
+/** Builds a lookup from the names of other languages to hints with their equivalents in this one. */
 function table(rows: Readonly<Record<string, string>>): (name: string) => string | undefined {
   const hints = new Map(Object.entries(rows).flatMap(([names, hint]) => names.split(' ').map(name => [name, hint])))
   return name => hints.get(name.toLowerCase().replaceAll('_', ''))

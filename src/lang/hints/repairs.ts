@@ -4,7 +4,7 @@ import { lex } from '../lexer.ts'
 import { distance, near } from '../near.ts'
 import type { Token } from '../token.ts'
 
-/** Where the parser began, and the token that it could not take. */
+/** A failed parse: `from` is the index of its first token, and `at` that of the unexpected one. */
 export interface Attempt {
   readonly start: Start
   readonly tokens: readonly Token[]
@@ -15,7 +15,7 @@ export interface Attempt {
 
 // A repair is only proposed if the parser gets further with it.
 
-/** A word of the grammar for a misspelt one. That may be the token before: `sned` can still begin an assignment. */
+/** Suggests a keyword for a misspelt one. The previous token is tried too, since `sned` can still begin an assignment. */
 export function misspelt(attempt: Attempt): string | undefined {
   const words = wordsOf(attempt.rules)
   for (const at of [attempt.at, attempt.at - 1]) {
@@ -40,7 +40,7 @@ export function missingComma(attempt: Attempt): string | undefined {
     : undefined
 }
 
-/** A comma too many, or a name in the wrong case. */
+/** Suggests a fix for a superfluous comma, or for a name in the wrong case. */
 export function slipped(attempt: Attempt): string | undefined {
   const { tokens, at } = attempt
   const { text, type } = tokens[at] as Token

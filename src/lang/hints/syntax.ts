@@ -1,7 +1,6 @@
 /**
- * What people write who know TypeScript, Go, Python, Rust, TLA+ or Quint, and what it is here. A pattern is matched against
- * the line, in which `▸` marks the token that the parser could not take. `wanted` is a sign that it could have taken,
- * and tells where the line stands. The first row that fits counts.
+ * An idiom of TypeScript, Go, Python, Rust, TLA+ or Quint, with a hint. The pattern is matched against the line, in which `▸` marks the
+ * unexpected token. If `wanted` is given, the parser must have expected that token. The first matching row applies.
  */
 type Habit = readonly [pattern: RegExp, hint: string, wanted?: string]
 
@@ -166,13 +165,13 @@ const habits = [...signs, ...statements, ...declarations]
 /** Characters on each side of the mark that are looked at: a line may be as long as a file. */
 const reach = 120
 
-/** The hint for a line that went wrong between these two texts. */
+/** The hint for a syntax error between these two parts of a line. */
 export function habitAt(before: string, after: string, wants: (sign: string) => boolean): string | undefined {
   const line = `${before.slice(-reach).trimStart()}▸${after.slice(0, reach).trimEnd()}`
   return habits.find(([pattern, , wanted]) => pattern.test(line) && (wanted === undefined || wants(wanted)))?.[1]
 }
 
-/** The same for a character that is no part of the language. */
+/** The hint for an invalid character. */
 export function habitOfSign(text: string, at: number): string | undefined {
   const line = `${text.slice(Math.max(0, at - 2), at)}▸${text.slice(at, at + reach).split('\n')[0]}`
   return signs.find(([pattern, , wanted]) => wanted === undefined && pattern.test(line))?.[1]

@@ -4,7 +4,7 @@ import { compile } from './expressions.ts'
 import { Scope, type World } from './frame.ts'
 import type { Compiled } from './operators.ts'
 
-/** What an expression outside a machine is evaluated in. */
+/** The environment of an expression outside a machine. */
 export interface Environment extends World {
   readonly program: TProgram
   /** By slot; absent when the expression is closed. */
@@ -14,8 +14,8 @@ export interface Environment extends World {
 const compiled = new WeakMap<TExpr, { readonly run: Compiled; readonly scope: Scope }>()
 
 /**
- * The value of an expression of a model, property, configuration or scenario. Views are the ids of their nodes. `file`
- * is where the expression stands, for breaches. Compiled once for each expression.
+ * Evaluates an expression of a model, property, configuration or scenario. A view is represented by the id of its node. `file` is used
+ * in runtime errors. Each expression is compiled once.
  */
 export function evaluate(expr: TExpr, env: Environment, file = 'model'): Value {
   let known = compiled.get(expr)

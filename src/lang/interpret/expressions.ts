@@ -11,7 +11,7 @@ import { compilePattern } from './patterns.ts'
 import { compileBody } from './statements.ts'
 import { isRecursive } from './walk.ts'
 
-/** An expression as a closure. Works on what the checker accepted: the types are not asked again. */
+/** Compiles a type-checked expression to a closure. Types are not checked again at run time. */
 export function compile(expr: TExpr, scope: Scope): Compiled {
   const sub = (part: TExpr) => compile(part, scope)
   switch (expr.kind) {
@@ -60,7 +60,7 @@ export function compile(expr: TExpr, scope: Scope): Compiled {
   }
 }
 
-/** What is made of other expressions. */
+/** Compiles expressions that have subexpressions. */
 function compileCompound(expr: TExpr, scope: Scope): Compiled {
   const sub = (part: TExpr) => compile(part, scope)
   switch (expr.kind) {
@@ -113,7 +113,7 @@ function compileCompound(expr: TExpr, scope: Scope): Compiled {
   }
 }
 
-/** Sets, lists and maps, and what is taken from them. */
+/** Compiles collection literals, comprehensions and indexing. */
 function compileCollection(expr: TExpr, scope: Scope): Compiled | undefined {
   const sub = (part: TExpr) => compile(part, scope)
   switch (expr.kind) {
@@ -156,7 +156,7 @@ function compileCollection(expr: TExpr, scope: Scope): Compiled | undefined {
   }
 }
 
-/** What models, properties and scenarios ask of the world. */
+/** Compiles the reads of the global state in models, properties and scenarios. */
 function compileView(expr: TExpr, scope: Scope): Compiled {
   const world = (frame: Frame): World => {
     if (!frame.world) throw new TypeError(`${expr.kind} outside a model`)
@@ -214,7 +214,7 @@ function compileView(expr: TExpr, scope: Scope): Compiled {
   }
 }
 
-/** A machine of a node as its own functions see it: each field is asked of the world when it is read. */
+/** The context for calling a function of a node's machine. Its state fields are read lazily from the world. */
 function readingOf(world: World, self: NodeId, machine: string): NonNullable<Frame['x']> {
   const state = new Proxy<Record<string, Value>>({}, { get: (_, name) => world.viewField(self, machine, String(name)) })
   return { self, config: world.viewConfig(self, machine) as unknown as Record<string, Value>, state }
@@ -289,7 +289,7 @@ function compileQuantified(expr: TExpr & { kind: 'quantified' }, scope: Scope): 
   return expr.quantifier === 'no' ? frame => test(frame) !== true : test
 }
 
-/** First all items are asked for `where`, then the rest is sorted, then each is turned into what the generator makes. */
+/** Compiles a comprehension, which filters all items by `where`, then sorts them by `by`, then maps them. */
 function compileGenerator(gen: TGenerator, scope: Scope): <T>(frame: Frame, item: (frame: Frame) => T) => T[] {
   const source = compile(gen.source, scope)
   const bind = compileBinding(gen.slots, scope)
@@ -318,7 +318,7 @@ function compileGenerator(gen: TGenerator, scope: Scope): <T>(frame: Frame, item
 type Called = (frame: Frame, args: Value[]) => Value
 const functions = new WeakMap<TFn, Called>()
 
-/** A call: the function is compiled once, at its first call, since functions may call each other in a circle. */
+/** Compiles a call. The callee is compiled lazily and once, since functions may be mutually recursive. */
 function compileCall(fn: TFn, args: readonly Compiled[], scope: Scope): Compiled {
   return frame => {
     const called = functions.get(fn) ?? compileFn(fn, scope)
@@ -333,7 +333,7 @@ function compileFn(fn: TFn, caller: Scope): Called {
   const scope = new Scope(caller.program, caller.program.modules.get(fn.module)?.file ?? caller.file)
   for (const param of fn.params) scope.index(param.slot)
   const body = 'expr' in fn.body ? compile(fn.body.expr, scope) : compileBody(fn.body.block, scope, 'fn')
-  // Recursive calls should take little of the stack: nothing is put between this and the body that need not be there.
+  // No avoidable wrapper surrounds the body, so that recursion uses little stack.
   const where = at(fn)
   const called: Called = isRecursive(fn)
     ? (frame, args) => scope.ops.nested(() => body({ locals: args, x: frame.x, world: frame.world }) as Value, where)

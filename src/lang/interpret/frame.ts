@@ -6,10 +6,10 @@ import type { Reading, Work } from '../../core/work.ts'
 import { positionOf } from '../positions.ts'
 import type { TProgram } from '../typed.ts'
 
-/** What an expression of a model, a property or a scenario may ask of the world. A view is the id of its node. */
+/** The global state, as models, properties and scenarios read it. A view is represented by the id of its node. */
 export interface World {
   readonly viewField: (node: NodeId, machine: string, name: string) => Value
-  /** What a machine of a node is configured with, as a record. */
+  /** The configuration of one machine of a node, as a record. */
   readonly viewConfig: (node: NodeId, machine: string) => Value
   readonly viewUp: (node: NodeId) => boolean
   readonly viewPaused: (node: NodeId) => boolean
@@ -17,7 +17,7 @@ export interface World {
   readonly group: (name: string) => readonly NodeId[]
   readonly healed: boolean
   readonly connected: (a: NodeId, b: NodeId) => boolean
-  /** Only the model checker knows them. */
+  /** Only the model checker provides the messages in flight. */
   readonly inFlight?: ((message: string) => Value) | undefined
   readonly monitorField: (monitor: string, field: string) => Value
 }
@@ -35,17 +35,17 @@ export interface Frame {
 // biome-ignore lint/suspicious/noExplicitAny: the interpreter knows configurations and states only as records of values
 export type AnyWork = Work<any, any>
 
-/** Told of an assertion that could not be evaluated: those beside it are judged all the same. */
+/** Receives the runtime error of an assertion, so that the other assertions of the step are still checked. */
 export type BrokeOff = (assertion: string, error: Breach) => void
 
-/** What is known while a tree is turned into closures. */
+/** The context in which a tree is compiled to closures. */
 export class Scope {
   readonly program: TProgram
   readonly file: string
   readonly ops: PartialOps
   /** Where each slot's value lies in `Frame.locals`. */
   readonly slots = new Map<string, number>()
-  /** Without it an assertion that breaks off ends the step. */
+  /** If this is absent, a runtime error in an assertion aborts the step. */
   readonly brokeOff: BrokeOff | undefined
   constructor(program: TProgram, file: string, brokeOff?: BrokeOff) {
     this.program = program

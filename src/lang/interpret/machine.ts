@@ -57,10 +57,10 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
   }
 }
 
-/** `on crash at node` of a monitor: the world says it as a signal of this name, which no spec can declare. */
+/** The world delivers `on crash at node` to a monitor as this signal, whose name no spec can declare. */
 export const crash = { kind: 'record', name: 'crash', tag: true, fields: [] } as const
 
-/** What has a handler in some phase, or is ignored in all that are named, in the order of the text. */
+/** The messages or signals that a machine handles or ignores, in source order. */
 function heard(machine: TMachine, input: 'message' | 'signal') {
   const all = [...machine.handlers, ...machine.ignores]
     .filter(one => one.input === input)
@@ -69,7 +69,7 @@ function heard(machine: TMachine, input: 'message' | 'signal') {
   return all.filter((shape, i) => all.findIndex(other => other.name === shape.name) === i)
 }
 
-/** A frame of no function: defaults, requirements and initial values read configuration alone. */
+/** A frame without state, for defaults, requirements and initial values, which read only the configuration. */
 function bare(self: NodeId, config: Values, machine: TMachine): Frame {
   const state = new Proxy<Values>(
     {},
@@ -121,7 +121,7 @@ function freshOf(machine: TMachine, scope: Scope): (context: Context<Values>) =>
 
 type React = Reaction<AnyWork>
 
-/** By name, then by phase (`''` when there are none). */
+/** Builds the dispatch table, keyed by input name and phase (`''` for a machine without phases). */
 function reactOf(machine: TMachine, program: TProgram, brokeOff: BrokeOff | undefined): AnyRules['react'] {
   const table = new Map<string, React>()
   const phasesOf = (phases: readonly string[]) => (phases.length === 0 ? [''] : phases)
@@ -137,7 +137,7 @@ function reactOf(machine: TMachine, program: TProgram, brokeOff: BrokeOff | unde
   return (name, phase) => table.get(`${name} ${phase ?? ''}`) ?? (name === 'start' ? () => undefined : none)
 }
 
-/** What is said of an input that is ignored without a reason, or that the machine does not know. */
+/** The reason given for an input that is ignored without a reason, or that the machine does not know. */
 export const unhandled = 'not handled here'
 
 function nameOf(handler: THandler): string {

@@ -3,7 +3,7 @@ import { type Rec, same, type Value } from '../../core/value.ts'
 import type { TPattern } from '../typed.ts'
 import type { Frame, Scope } from './frame.ts'
 
-/** Whether a value matches; if it does, what the pattern binds is in the frame. */
+/** Tests a value against a pattern, and stores the pattern's bindings in the frame. */
 export type Matcher = (frame: Frame, value: Value) => boolean
 
 export function compilePattern(pattern: TPattern, scope: Scope): Matcher {

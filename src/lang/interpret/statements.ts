@@ -9,18 +9,18 @@ import { type AnyWork, at, type Frame, Scope } from './frame.ts'
 import { type Compiled, fieldOf } from './operators.ts'
 import { compilePattern } from './patterns.ts'
 
-/** What a statement may do to the body it is in: nothing (`undefined`), or leave it, with a value or without. */
-// biome-ignore lint/suspicious/noConfusingVoidType: a statement that never leaves its body has nothing to say of it
+/** A compiled statement. It returns `undefined` to continue, or an `Exit` to leave the enclosing body. */
+// biome-ignore lint/suspicious/noConfusingVoidType: a statement that never leaves its body returns nothing
 type Exec = (frame: Frame) => Left | undefined | void
 interface Left {
   readonly value: Value | undefined
 }
 const left: Left = { value: undefined }
 
-/** Whose body it is: only a handler's own guards refuse its input. */
+/** The kind of a body. Only a handler's own guards refuse its input. */
 export type BodyOf = 'handler' | 'routine' | 'fn'
 
-/** A body as a closure that gives what it returns. */
+/** Compiles a body to a closure that yields its return value. */
 export function compileBody(block: TBlock, scope: Scope, of: BodyOf): (frame: Frame) => Value | undefined {
   const run = compileBlock(block, scope, of)
   return frame => (run(frame) as Left | undefined)?.value
@@ -39,7 +39,7 @@ function compileBlock(block: TBlock, scope: Scope, of: BodyOf): Exec {
 
 const work = (frame: Frame) => frame.x as unknown as AnyWork
 
-/** A condition that passes through its site, if it has one. */
+/** Wraps a condition so that its outcome is recorded at its site, if it has one. */
 function asked(condition: Compiled, site: number | undefined): (frame: Frame) => boolean {
   return site === undefined
     ? frame => condition(frame) === true
@@ -142,7 +142,7 @@ function compileEffect(stmt: Effectful, scope: Scope): (frame: Frame) => void {
   }
 }
 
-/** What could not be evaluated has not failed. */
+/** Passes a runtime error in an assertion to the scope's handler, if there is one. The assertion then does not count as violated. */
 function separate(condition: Compiled, name: string, { brokeOff }: Scope): Compiled {
   if (!brokeOff) return condition
   return frame => {
@@ -161,7 +161,7 @@ function compileTimer(stmt: TStmt & { kind: 'arm' | 'cancel' }, scope: Scope): C
   return compileRecord(stmt.timer.name, stmt.timer.fields, args)
 }
 
-/** A value that leaves the step, or stays in the state, keeps the ranges of its type. */
+/** Adds the range checks of its type to a value that is output or stored. */
 function ranged(type: Type, value: Compiled, stmt: TStmt, scope: Scope): Compiled {
   if (type.kind === 'view' || !hasRange(type)) return value
   return frame => scope.ops.inRange(type as Shape, value(frame), at(stmt))
@@ -201,8 +201,8 @@ function compileMatch(stmt: TStmt & { kind: 'match' }, scope: Scope, of: BodyOf)
 // ------------------------------------------------------------------ assignment
 
 /**
- * A routine on the right side runs first. Then come the keys of the path, the way down it, and the value; then all is
- * put together again from the inside out.
+ * The order of evaluation is: a routine call on the right side, the keys of the path, the values along the path, and any other right
+ * side. The containers are then rebuilt from the inside out.
  */
 function compileAssign(stmt: TStmt & { kind: 'assign' }, scope: Scope): (frame: Frame) => void {
   const { target, path, site } = stmt
@@ -232,7 +232,7 @@ function local(index: number): Compiled {
   return frame => frame.locals[index] as Value
 }
 
-/** The type of what is replaced: the end of the path. */
+/** The type at the end of an assignment's path. */
 export function endOf(stmt: TStmt & { kind: 'assign' }): Type {
   let type = stmt.targetType
   for (const step of stmt.path) {
@@ -290,11 +290,11 @@ function compileValue(value: TValue, scope: Scope): (frame: Frame) => Value | un
 
 const routines = new WeakMap<TRoutine, (frame: Frame) => Value | undefined>()
 
-/** Routines are compiled once for their machine; they never call themselves, the checker sees to that. */
+/** Compiles a routine call. Routines are compiled eagerly and cached; the type checker has ruled out recursion. */
 function compileRoutineCall(call: RoutineCall, scope: Scope): (frame: Frame) => Value | undefined {
   const args = call.args.map(arg => compile(arg, scope))
   const { routine } = call
-  // Who is told of broken assertions has routines of its own.
+  // A body captures the handler of assertion errors, so the cache is bypassed if there is one.
   let body = scope.brokeOff ? undefined : routines.get(routine)
   if (!body) {
     const inner = new Scope(scope.program, scope.file, scope.brokeOff)

@@ -144,10 +144,10 @@ export function* expressionsOf(fn: TFn): Generator<TExpr> {
   else yield* expressionsIn(fn.body.block)
 }
 
-// Every model asks of its machines.
+// Cached, because many models share a machine.
 const asking = new WeakMap<TMachine, boolean>()
 
-/** Whether a machine asks what is left of a timer. */
+/** Whether a machine uses `left(t)`, the remaining time of a timer. */
 export function asksLeft(machine: TMachine): boolean {
   const known = asking.get(machine)
   if (known !== undefined) return known
@@ -166,7 +166,7 @@ export function callsIn(exprs: Iterable<TExpr>): Set<TFn> {
 
 const recursive = new WeakMap<TFn, boolean>()
 
-/** Whether a function may come to call itself: such calls are counted, the others need not be. */
+/** Whether a function can call itself, directly or indirectly. Only such calls count towards the depth limit. */
 export function isRecursive(fn: TFn): boolean {
   const known = recursive.get(fn)
   if (known !== undefined) return known
@@ -181,7 +181,7 @@ export function isRecursive(fn: TFn): boolean {
   return reached.has(fn)
 }
 
-/** The slots that a pattern binds, each with the way to it from the subject. */
+/** The slots that a pattern binds, each with its path of fields from the subject. */
 export function bindsOf(
   pattern: TPattern,
   way: readonly string[] = [],
@@ -200,7 +200,7 @@ export function bindsOf(
   }
 }
 
-/** The routine that a statement itself calls, for its own sake or for what it gives. */
+/** The routine that a statement calls directly, either as a statement or for its result. */
 export function routineCalledBy(stmt: TStmt): TRoutine | undefined {
   if (stmt.kind === 'routine') return stmt.call.routine
   const value = stmt.kind === 'let' || stmt.kind === 'assign' || stmt.kind === 'return' ? stmt.value : undefined

@@ -1,13 +1,13 @@
 import { partsOfStmt, routineCalledBy } from '../interpret/walk.ts'
 import type { TAct, TBlock, TExpr, THandler, TMachine, TModel, TStmt } from '../typed.ts'
 
-/** What may happen in a model, judged by its text alone: every guard is taken to hold. What is not here never happens. */
+/** An over-approximation of the behaviour of a model, which assumes that every guard can hold. */
 export interface Activity {
   readonly handlers: ReadonlySet<THandler>
-  /** By name. */
+  /** The names of the messages that may be sent. */
   readonly sent: ReadonlySet<string>
   readonly comes: (machine: TMachine, handler: THandler) => boolean
-  /** A field, or `phase`. */
+  /** Whether a field, or `phase`, may be assigned. */
   readonly writes: (machine: string, field: string) => boolean
 }
 
@@ -15,7 +15,7 @@ export function machinesIn({ groups, monitors }: TModel): TMachine[] {
   return [...new Set([...groups.flatMap(group => (group.count > 0 ? group.stack.machines : [])), ...monitors])]
 }
 
-/** `acts`: of a scenario that is played on the model. */
+/** Computes the reachable handlers as a fixed point. `acts` are the actions of a scenario on the model. */
 export function activityOf(model: TModel, acts: readonly TAct[] = []): Activity {
   const machines = machinesIn(model)
   const facts = new Set([
@@ -43,7 +43,7 @@ export function activityOf(model: TModel, acts: readonly TAct[] = []): Activity 
   return { handlers, sent, comes, writes: (machine, field) => facts.has(`field ${machine}.${field}`) }
 }
 
-/** An operator with a budget of 0 counts: it says that the signal is left out on purpose. */
+/** The signals that the world injects. An operator with a budget of 0 counts, since it marks a signal as omitted on purpose. */
 function signalsOfWorld({ world }: TModel, acts: readonly TAct[]): string[] {
   const { views, running, notice, operators, initially = [], schedule } = world
   return [
@@ -56,7 +56,7 @@ function signalsOfWorld({ world }: TModel, acts: readonly TAct[]): string[] {
 // Many models share a machine, and many handlers a routine.
 const remembered = new WeakMap<TBlock, ReadonlySet<string>>()
 
-/** What a body may bring about. */
+/** The possible effects of a body, including those of the routines that it calls. */
 export function factsOf(machine: string, body: TBlock): ReadonlySet<string> {
   const known = remembered.get(body)
   if (known) return known

@@ -5,8 +5,8 @@ import { deadGuards, deadHandlers, ofWorld } from './never.ts'
 import { emptyProperties, ofMutant, unjudged } from './vacuous.ts'
 
 /**
- * Warnings about a program without errors: what would make a search prove less than it seems to. `baseOf` has the base
- * of each derived model; a base without `expect` may be no more than a beginning.
+ * Warns about a well-typed program whose search would prove less than it seems to. `baseOf` maps each derived model to its base. A base
+ * without `expect` may be incomplete, so its world and properties are not linted.
  */
 export function lint(program: TProgram, baseOf: ReadonlyMap<string, string>): Diagnostic[] {
   const bases = new Set(baseOf.values())

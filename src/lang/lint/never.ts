@@ -9,7 +9,7 @@ export interface Analysed {
   readonly activity: Activity
 }
 
-/** What a world lacks, and what it allows in vain. */
+/** Warns about missing links and impossible restarts. */
 export function ofWorld({ model, activity }: Analysed): Diagnostic[] {
   const { transport, faults, schedule, gone, running } = model.world
   const found: Diagnostic[] = []
@@ -30,7 +30,7 @@ export function ofWorld({ model, activity }: Analysed): Diagnostic[] {
 /** Signals that monitors get from `muster conform` alone. */
 const fromTraces = ['RecordedAt', 'StateLost']
 
-/** Handlers that no model and no scenario comes to. One model may well leave a part of a machine alone. */
+/** Warns about handlers that no model and no scenario reaches. */
 export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
   const uses = all.flatMap(one => machinesIn(one.model).map(machine => ({ ...one, machine })))
   return [...new Set(uses.map(one => one.machine))].flatMap(machine => {
@@ -52,8 +52,8 @@ export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
 }
 
 /**
- * A machine or monitor whose models lie elsewhere may take signals that only its host gives. Such a handler is missed if it alone
- * sends some message or enters some phase.
+ * A machine or monitor whose models are in other modules may handle signals that only its host provides. Such a handler is reported if
+ * it alone sends some message or enters some phase.
  */
 function isMissed({ name }: TMachine, { input, body }: THandler, live: readonly THandler[]): boolean {
   if (input !== 'signal' || live.length === 0) return true
@@ -62,11 +62,11 @@ function isMissed({ name }: TMachine, { input, body }: THandler, live: readonly 
   )
 }
 
-/** Guards that refuse whatever the state is. */
+/** Warns about guards that are false in every state. */
 export function deadGuards({ handlers, file }: TMachine): Diagnostic[] {
   return handlers.flatMap(({ body, phases }) => {
     const leading = body.findIndex(stmt => stmt.kind !== 'when')
-    // Behind other statements the phase may be another.
+    // A preceding statement may have changed the phase.
     const known = (i: number) => (leading < 0 || i < leading ? phases : undefined)
     return body
       .filter((stmt, i) => stmt.kind === 'when' && isNever(stmt.condition, known(i)))

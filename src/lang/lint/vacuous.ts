@@ -7,7 +7,7 @@ import type { TExpr, TMachine, TModel, TMutant, TProperty } from '../typed.ts'
 import type { Analysed } from './never.ts'
 import { quoted, warning } from './warning.ts'
 
-/** Properties that speak of nothing in any model that has them: a derived model may leave one of its base idle. */
+/** Warns about properties that are vacuous in every model that has them. */
 export function emptyProperties(
   models: readonly Analysed[],
   baseOf: (model: TModel) => TModel | undefined,
@@ -23,7 +23,7 @@ export function emptyProperties(
   return [...found.values()].filter(one => one !== undefined)
 }
 
-/** `always name: true` in the place of a base's property. */
+/** Whether a literal, as in `always name: true`, overrides a property of a base model. */
 function isSwitchedOff(property: TProperty, model: TModel, baseOf: (model: TModel) => TModel | undefined): boolean {
   const base = property.condition.kind === 'literal' && baseOf(model)
   if (!base) return false
@@ -49,7 +49,7 @@ function whyEmpty({ condition, goal }: TProperty, { model, activity }: Analysed)
       constant.add(read.name)
     }
   if (constant.size > 0) return `no reachable handler changes ${quoted(constant)}`
-  // A property may well judge the configuration.
+  // A property may legitimately check the configuration alone.
   return configured ? undefined : 'it reads no state'
 }
 

@@ -1,4 +1,4 @@
-/** A tree without what does not belong to its meaning: places, comments, blank lines. */
+/** A tree without its spans, comments and blank lines. */
 export function bare(part: unknown): unknown {
   if (Array.isArray(part)) return part.map(bare)
   if (typeof part !== 'object' || part === null) return part

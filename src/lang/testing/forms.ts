@@ -4,7 +4,7 @@ import grammar from '../grammar.gen.ts'
 import { lex } from '../lexer.ts'
 
 const rules = grammar.ParserRules as readonly Rule[]
-/** What a piece of text on a page may be. */
+/** The nonterminals as which an example in the manual may parse. */
 const pieces = ['file', 'part', 'stmt', 'expr', 'type', 'modelPart', 'world', 'act']
 
 /** The grammar, with each tree replaced by the numbers of the rules that it is made of. */
@@ -28,7 +28,7 @@ export function formsMissingIn(texts: Iterable<string>): string[] {
     )
 }
 
-/** None where the text is no piece of the language. */
+/** The rules that a text uses; none if it does not parse. */
 function rulesOf(text: string): number[] {
   const waiting = lex(text, '').tokens.toReversed()
   const next = () => {

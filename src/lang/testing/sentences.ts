@@ -5,13 +5,13 @@ import { reserved } from '../lexer.ts'
 
 /** Random sentences of the grammar, as lists of tokens. */
 export interface Sentences {
-  /** One that is derived from this rule: rules branch so often within each other, and it ends soon after so many tokens. */
+  /** Derives a sentence from a rule. `branches` limits the depth of branching, and `tokens` is a soft limit on the length. */
   readonly sentence: (from: string, size: { readonly branches: number; readonly tokens: number }) => string[]
 }
 
 const rules = grammar.ParserRules as unknown as readonly Rule[]
 
-/** Names that mean something elsewhere: a grammar that is ambiguous is so because of them. */
+/** The contextual keywords, which are the likeliest cause of an ambiguity. */
 const contextual = [
   ...new Set(
     rules
@@ -56,7 +56,7 @@ export function sentences(random: Random): Sentences {
   }
 }
 
-/** The height of the lowest tree that each rule has: the way out when the fuel is used up. */
+/** The minimum height of a derivation tree for each nonterminal, used to end a derivation that has reached its limits. */
 function heightsOf(byName: ReadonlyMap<string, readonly Rule[]>): Map<string, number> {
   const heights = new Map<string, number>()
   for (let changed = true; changed; ) {
