@@ -3,7 +3,7 @@ import type { Value } from '../core/value.ts'
 import { builtinForms, expressionForms, operatorForms, type Permuted } from './forms.ts'
 import { bindsOf, partsOf, partsOfStmt, routineCalledBy, statementsIn } from './interpret/walk.ts'
 import { type Chosen, chosenBy } from './ordering.ts'
-import { Settled } from './settled.ts'
+import { Settled } from './constant-propagation.ts'
 import { namesNodes, type Telling } from './telling.ts'
 import { hasRange, isTotal } from './total.ts'
 import type {

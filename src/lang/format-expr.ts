@@ -1,5 +1,5 @@
 import { braces, brackets, commas, type Doc, group, indent, line, newline, softline, stop } from './format-doc.ts'
-import type { Ink } from './format-ink.ts'
+import type { Ink } from './format-trivia.ts'
 import { identDoc, namesDoc, patternDoc } from './format-names.ts'
 import { writeFloat, writeNumber, writeText } from './literals.ts'
 import type { Arg, BinaryOp, Expr, ExprArm, Generator, NamedArg, Pair, Pattern, QuantRange, Source } from './tree.ts'

@@ -1,6 +1,6 @@
 import { brackets, type Doc, filled, group, indent, line, listOf, newline, stop } from './format-doc.ts'
 import { bodyDoc, exprDoc, hanging } from './format-expr.ts'
-import { type Ink, stack } from './format-ink.ts'
+import { type Ink, stack } from './format-trivia.ts'
 import { changeDoc, modelPartDoc, propertyDoc, scenarioDoc } from './format-model.ts'
 import { identDoc, namesDoc, paramsDoc, typeDoc } from './format-names.ts'
 import { blockDoc, elseDoc } from './format-stmt.ts'

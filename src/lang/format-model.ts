@@ -1,6 +1,6 @@
 import { braces, commas, type Doc, group, indent, line, listOf, newline } from './format-doc.ts'
 import { argsDoc, besideBudget, exprDoc, hanging, namedDoc, rangesDoc, sourceDoc } from './format-expr.ts'
-import { type Ink, stack } from './format-ink.ts'
+import { type Ink, stack } from './format-trivia.ts'
 import { identDoc, namesDoc } from './format-names.ts'
 import { timerDoc } from './format-stmt.ts'
 import { writeDuration, writeNumber, writeText } from './literals.ts'

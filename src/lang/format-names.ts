@@ -1,5 +1,5 @@
 import { braces, brackets, commas, type Doc } from './format-doc.ts'
-import type { Ink } from './format-ink.ts'
+import type { Ink } from './format-trivia.ts'
 import { writeNumber, writeText } from './literals.ts'
 import type { Ident, Param, Pattern, TypeExpr } from './tree.ts'
 

@@ -1,6 +1,6 @@
 import { type Doc, group, indent, line, newline, stop } from './format-doc.ts'
 import { argsDoc, exprDoc, hanging, matchNewline, sourceDoc, whereDoc } from './format-expr.ts'
-import { type Ink, stack } from './format-ink.ts'
+import { type Ink, stack } from './format-trivia.ts'
 import { identDoc, namesDoc, typeDoc } from './format-names.ts'
 import { writeText } from './literals.ts'
 import type { Block, Place, Stmt, StmtArm, TimerRef } from './tree.ts'

@@ -1,6 +1,6 @@
 import { type Doc, render } from './format-doc.ts'
 import { exprDoc } from './format-expr.ts'
-import { docLines, inkOf, plainInk, stack } from './format-ink.ts'
+import { docLines, inkOf, plainInk, stack } from './format-trivia.ts'
 import { itemDoc, useDoc } from './format-item.ts'
 import { stmtDoc } from './format-stmt.ts'
 import type { Expr, FileTree, Item, Stmt } from './tree.ts'

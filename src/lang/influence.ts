@@ -1,7 +1,7 @@
 import type { Value } from '../core/value.ts'
 import { partsOf, partsOfStmt, statementsIn } from './interpret/walk.ts'
 import type { Made } from './made.ts'
-import { Settled } from './settled.ts'
+import { Settled } from './constant-propagation.ts'
 import type {
   TBlock,
   TExpr,

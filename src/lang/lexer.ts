@@ -2,7 +2,7 @@ import moo from 'moo'
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { habitOfSign } from './hints/syntax.ts'
 import { readNumber, readText } from './literals.ts'
-import { docAbove, docLine, docOfFile, type Lexed, type Remark, remarkOf } from './remarks.ts'
+import { docAbove, docLine, docOfFile, type Lexed, type Remark, remarkOf } from './comments.ts'
 import type { Token, TokenType } from './token.ts'
 
 /** The reserved words. Other keywords (`state`, `from`, `timer` …) are contextual and may be used as names. */

@@ -20,14 +20,14 @@ import {
   report,
   type Scope,
 } from './context.ts'
-import { deadlockOf, refuseClashes } from './exploring.ts'
+import { deadlockOf, refuseClashes } from './deadlock.ts'
 import { exprOf } from './expr.ts'
 import { type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
 import { firstAt, refuseRepeatedNames } from './repeats.ts'
-import { refuseLeft, warnNamesakes } from './sense.ts'
+import { refuseLeft, warnNamesakes } from './consistency.ts'
 import { named } from './source-names.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'

@@ -16,7 +16,7 @@ import { exprOf, sourceExpr } from './expr.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
 import { hears, scheduleOf } from './schedule.ts'
-import { refuseNonsense } from './sense.ts'
+import { refuseNonsense } from './consistency.ts'
 import { isNamed, named } from './source-names.ts'
 import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } from './types.ts'
 

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { TModel, TProgram } from '../typed.ts'
 import { activityOf } from './activity.ts'
-import { deadGuards, deadHandlers, ofWorld } from './never.ts'
+import { deadGuards, deadHandlers, ofWorld } from './unreachable.ts'
 import { emptyProperties, ofMutant, unjudged } from './vacuous.ts'
 
 /**

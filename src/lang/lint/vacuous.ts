@@ -4,7 +4,7 @@ import { within } from '../interpret/walk.ts'
 import { didYouMean } from '../near.ts'
 import { isStateful, reached } from '../reads-state.ts'
 import type { TExpr, TMachine, TModel, TMutant, TProperty } from '../typed.ts'
-import type { Analysed } from './never.ts'
+import type { Analysed } from './unreachable.ts'
 import { quoted, warning } from './warning.ts'
 
 /** Warns about properties that are vacuous in every model that has them. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { List } from '../core/value.ts'
 import { check } from './check.ts'
 import { expressionsIn } from './interpret/walk.ts'
-import { type Placed, Settled } from './settled.ts'
+import { type Placed, Settled } from './constant-propagation.ts'
 import type { TMachine } from './typed.ts'
 
 const text = `
