@@ -2,8 +2,8 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Value } from '../core/value.ts'
 import { builtinForms, expressionForms, operatorForms, type Permuted } from './forms.ts'
 import { bindsOf, partsOf, partsOfStmt, routineCalledBy, statementsIn } from './interpret/walk.ts'
-import { type Chosen, chosenBy } from './ordering.ts'
-import { Settled } from './constant-propagation.ts'
+import { type Chosen, choiceById } from './ordering.ts'
+import { ConstantPropagation } from './constant-propagation.ts'
 import { namesNodes, type Telling } from './telling.ts'
 import { hasRange, isTotal } from './total.ts'
 import type {
@@ -33,7 +33,7 @@ export class Alike {
   readonly #fixed: (node: Value) => boolean
   readonly #ordered: boolean
   #file = ''
-  #settled = new Settled(undefined)
+  #constants = new ConstantPropagation(undefined)
   #seen = new Set<unknown>()
   #machine: TMachine | undefined
   #idle: ReadonlySet<string> | undefined
@@ -51,31 +51,31 @@ export class Alike {
   machine(
     machine: TMachine,
     config: Readonly<Record<string, Value>> | undefined,
-    comes: (handler: THandler) => boolean = () => true,
+    canOccur: (handler: THandler) => boolean = () => true,
     idle?: ReadonlySet<string>,
     program?: TProgram,
   ): void {
     this.#file = machine.file
-    this.#settled = new Settled(config, { machine, comes, ...(program && { program }) })
+    this.#constants = new ConstantPropagation(config, { machine, canOccur, ...(program && { program }) })
     this.#seen = new Set()
     this.#machine = machine
     this.#idle = idle
     for (const field of machine.state) this.#expr(field.initial)
     for (const timer of machine.timers) for (const one of [timer.least, timer.most]) this.#expr(one)
-    for (const handler of machine.handlers) if (comes(handler)) this.#block(handler.body)
+    for (const handler of machine.handlers) if (canOccur(handler)) this.#block(handler.body)
   }
 
   /** `invariant`: a runtime error in it is a violation, just as the value `false`. */
   property(condition: TExpr, file: string, invariant = false): void {
     this.#file = file
-    this.#settled = new Settled(undefined)
+    this.#constants = new ConstantPropagation(undefined)
     this.#seen = new Set()
     this.#machine = undefined
     if (invariant) this.#invariant(condition, true)
     else this.#expr(condition)
   }
 
-  #tell(span: Span, what: string): void {
+  #report(span: Span, what: string): void {
     this.found.push({ file: span.file ?? this.#file, span, what })
   }
 
@@ -89,16 +89,16 @@ export class Alike {
       this.#inspect(expr)
       return
     }
-    if (permuted === 'compares' && parts.some(one => namesNodes(one.type))) this.#tell(expr.span, 'orders nodes')
-    if (permuted === 'enumerates' && parts.some(one => inOrder(one.type)))
-      this.#tell(expr.span, expr.type.kind === 'list' ? 'sorts nodes' : 'orders nodes')
+    if (permuted === 'compares' && parts.some(one => namesNodes(one.type))) this.#report(expr.span, 'orders nodes')
+    if (permuted === 'enumerates' && parts.some(one => isOrderedById(one.type)))
+      this.#report(expr.span, expr.type.kind === 'list' ? 'sorts nodes' : 'orders nodes')
     for (const part of parts)
       if (permuted === 'bag') this.#unordered(part)
       else this.#expr(part)
   }
 
   #skipsRight({ op, left }: Extract<TExpr, { kind: 'binary' }>): boolean {
-    return ['and', 'or', 'implies'].includes(op) && this.#settled.settled(left) === (op === 'or')
+    return ['and', 'or', 'implies'].includes(op) && this.#constants.truthOf(left) === (op === 'or')
   }
 
   #all(exprs: readonly (TExpr | undefined)[]): void {
@@ -109,16 +109,16 @@ export class Alike {
     const { span } = expr
     switch (expr.kind) {
       case 'literal':
-        if (namesNodes(expr.type) && !this.#fixed(expr.value)) this.#tell(span, 'names a node')
+        if (namesNodes(expr.type) && !this.#fixed(expr.value)) this.#report(span, 'names a node')
         return
       case 'const':
-        if (namesNodes(expr.type)) this.#tell(span, 'names nodes')
+        if (namesNodes(expr.type)) this.#report(span, 'names nodes')
         return
       case 'connected':
         // Its operands may be numbers.
         for (const end of [expr.a, expr.b])
           if (namesNodes(end.type)) this.#expr(end)
-          else if (end.kind !== 'literal' || !this.#fixed(end.value)) this.#tell(end.span, 'names a node')
+          else if (end.kind !== 'literal' || !this.#fixed(end.value)) this.#report(end.span, 'names a node')
         return
       case 'call':
       case 'viewCall':
@@ -126,11 +126,11 @@ export class Alike {
         this.#all(partsOf(expr))
         return
       case 'extern':
-        if ([expr, ...expr.args].some(one => namesNodes(one.type))) this.#tell(span, 'calls an extern function')
+        if ([expr, ...expr.args].some(one => namesNodes(one.type))) this.#report(span, 'calls an extern function')
         return
       case 'if': {
-        const settled = this.#settled.settled(expr.condition)
-        this.#all(settled === undefined ? partsOf(expr) : [settled ? expr.then : expr.otherwise])
+        const truth = this.#constants.truthOf(expr.condition)
+        this.#all(truth === undefined ? partsOf(expr) : [truth ? expr.then : expr.otherwise])
         return
       }
       case 'is':
@@ -145,7 +145,7 @@ export class Alike {
         this.#unordered(expr.right)
         return
       case 'builtin':
-        if (namesNodes(expr.type)) this.#tell(span, 'orders nodes')
+        if (namesNodes(expr.type)) this.#report(span, 'orders nodes')
         // The rounding of a sum of floats depends on their order.
         if (expr.op === 'sum' && expr.type.kind === 'float32') this.#all(expr.args)
         else for (const arg of expr.args) this.#unordered(arg)
@@ -168,7 +168,7 @@ export class Alike {
         this.#all([expr.key, expr.value])
         return
       default:
-        this.#tell(span, 'lists nodes in the order of their ids')
+        this.#report(span, 'lists nodes in the order of their ids')
     }
   }
 
@@ -179,7 +179,7 @@ export class Alike {
     readonly span: Span
   }): readonly A[] {
     const { subject, span } = match
-    const arms = this.#settled.arms(subject, match.arms)
+    const arms = this.#constants.arms(subject, match.arms)
     if (arms.length === match.arms.length) {
       this.#expr(subject)
       for (const arm of arms) this.#pattern(arm.pattern, subject.type, span)
@@ -192,7 +192,7 @@ export class Alike {
   #quantified(expr: Extract<TExpr, { kind: 'quantified' }>): void {
     const [, ...inner] = partsOf(expr)
     if (expr.ranges.some(({ source }) => namesNodes(source.type)) && !inner.every(isTotal))
-      this.#tell(expr.span, 'may meet a runtime error, or stop before it, depending on the order of ids')
+      this.#report(expr.span, 'may meet a runtime error, or stop before it, depending on the order of ids')
     for (const { source } of expr.ranges) this.#unordered(source)
     this.#expr(expr.body)
   }
@@ -225,13 +225,13 @@ export class Alike {
 
   /** Checks a generator whose iteration order affects the result. */
   #sequence({ source, where, by }: TGenerator, span: Span): void {
-    if (inOrder(source.type) || by.some(one => namesNodes(one.type))) this.#tell(span, 'sorts nodes')
+    if (isOrderedById(source.type) || by.some(one => namesNodes(one.type))) this.#report(span, 'sorts nodes')
     this.#all([source, where, ...by])
   }
 
   #pattern(pattern: TPattern, type: Type, span: Span): void {
     if (pattern.kind === 'value' && type.kind === 'node' && !this.#fixed(pattern.value))
-      this.#tell(span, 'names a node')
+      this.#report(span, 'names a node')
     if (pattern.kind === 'some' && type.kind === 'option') this.#pattern(pattern.of, type.of, span)
     if (pattern.kind === 'case') {
       const fields = pattern.shape.cases.find(one => one.name === pattern.name)?.fields ?? []
@@ -254,9 +254,9 @@ export class Alike {
 
   #stmt(stmt: TStmt): void {
     if (stmt.kind === 'if') {
-      const settled = this.#settled.settled(stmt.condition)
-      if (settled !== undefined) {
-        this.#block(settled ? stmt.then : (stmt.otherwise ?? []))
+      const truth = this.#constants.truthOf(stmt.condition)
+      if (truth !== undefined) {
+        this.#block(truth ? stmt.then : (stmt.otherwise ?? []))
         return
       }
     }
@@ -264,10 +264,10 @@ export class Alike {
       for (const arm of this.#arms(stmt)) this.#block(arm.body)
       return
     }
-    if (stmt.kind === 'for' && inOrder(stmt.source.type) && !this.#commutes(stmt)) {
-      this.#tell(stmt.span, 'iterates over nodes in the order of their ids, and the iterations may not commute')
+    if (stmt.kind === 'for' && isOrderedById(stmt.source.type) && !this.#commutes(stmt)) {
+      this.#report(stmt.span, 'iterates over nodes in the order of their ids, and the iterations may not commute')
     }
-    const chosen = this.#machine && this.#idle && chosenBy(this.#machine, stmt)
+    const chosen = this.#machine && this.#idle && choiceById(this.#machine, stmt)
     const { exprs, blocks } = chosen ? { exprs: [chosen.of], blocks: [] } : partsOfStmt(stmt)
     if (chosen && !this.#idle?.has(chosen.field)) this.chosen.push(chosen)
     for (const one of exprs) this.#expr(one)
@@ -304,14 +304,14 @@ export class Alike {
       // A function may read any field.
       (expr.kind === 'call' && expr.fn.owner !== undefined && [...written].some(one => one.startsWith('field'))) ||
       partsOf(expr).some(reads)
-    const fine = (stmt: TStmt): boolean => {
+    const commutes = (stmt: TStmt): boolean => {
       const { exprs, blocks } = partsOfStmt(stmt)
       switch (stmt.kind) {
         case 'let':
           return stmt.value.kind !== 'routineCall' && !exprs.some(reads)
         case 'if':
         case 'match':
-          return !exprs.some(reads) && blocks.every(block => block.every(fine))
+          return !exprs.some(reads) && blocks.every(block => block.every(commutes))
         case 'send':
           return !exprs.some(reads) && (!this.#ordered || isOwn(stmt.to))
         case 'assign': {
@@ -319,7 +319,7 @@ export class Alike {
           if ('slot' in stmt.target && inner.has(nameOf(stmt.target))) return !exprs.some(reads)
           const [step, ...rest] = stmt.path
           if (step?.kind === 'key' && isOwn(step.key)) return rest.length === 0 && !reads(stmt.value)
-          const op = stmt.path.length === 0 ? gathers(stmt.target, stmt.value, reads) : undefined
+          const op = stmt.path.length === 0 ? accumulationOp(stmt.target, stmt.value, reads) : undefined
           // With terms of both signs, a partial sum may exceed the range in some orders only.
           if (op === 'add' && hasRange(stmt.targetType) && !addsConstant(stmt.value)) return false
           const before = ops.get(nameOf(stmt.target)) ?? op
@@ -330,7 +330,7 @@ export class Alike {
           return false
       }
     }
-    return loop.body.every(fine)
+    return loop.body.every(commutes)
   }
 }
 
@@ -356,7 +356,7 @@ function addsConstant(sum: TExpr): boolean {
 }
 
 /** The operator of an accumulation such as `x := x + …`, provided that its right operand reads nothing that the loop writes. */
-function gathers(
+function accumulationOp(
   target: { readonly slot: string } | { readonly field: string },
   value: TExpr,
   reads: (expr: TExpr) => boolean,
@@ -371,6 +371,6 @@ function gathers(
 }
 
 /** Whether the iteration order of a set or map depends on node ids. */
-function inOrder(type: Type): boolean {
+function isOrderedById(type: Type): boolean {
   return (type.kind === 'set' && namesNodes(type)) || (type.kind === 'map' && namesNodes(type.key))
 }

@@ -3,7 +3,7 @@ import type { Token } from './token.ts'
 import type { Comment } from './tree.ts'
 
 /** A comment with its layout. */
-export interface Remark {
+export interface LexedComment {
   readonly comment: Comment
   /** It begins with `///` and stands on a line of its own. */
   readonly isDoc: boolean
@@ -14,11 +14,11 @@ export interface Remark {
 /** Three slashes; four or more draw a line. */
 const tripled = /^\/\/\/(?!\/)/
 
-export function remarkOf(
+export function lexedComment(
   raw: string,
   span: Span,
   place: { readonly alone: boolean; readonly afterBlank: boolean },
-): Remark {
+): LexedComment {
   const text = raw.trimEnd()
   const isDoc = place.alone && tripled.test(text)
   const comment: Comment = { text, alone: place.alone, span: { ...span, end: span.start + text.length } }
@@ -26,18 +26,18 @@ export function remarkOf(
 }
 
 /** The text of a `///` line, without the slashes and one space. */
-export function docLine(remark: Remark): string {
-  const { text } = remark.comment
+export function docLine(entry: LexedComment): string {
+  const { text } = entry.comment
   return text.slice(text.startsWith('/// ') ? 4 : 3)
 }
 
 /** The last `///` lines of these comments, back to a blank line. Plain comments among them are skipped. */
-export function docAbove(remarks: readonly Remark[]): Remark[] {
-  const run: Remark[] = []
-  for (let i = remarks.length - 1; i >= 0; i--) {
-    const remark = remarks[i] as Remark
-    if (remark.isDoc) run.unshift(remark)
-    if (remark.afterBlank) break
+export function docAbove(entries: readonly LexedComment[]): LexedComment[] {
+  const run: LexedComment[] = []
+  for (let i = entries.length - 1; i >= 0; i--) {
+    const entry = entries[i] as LexedComment
+    if (entry.isDoc) run.unshift(entry)
+    if (entry.afterBlank) break
   }
   return run
 }
@@ -47,46 +47,46 @@ export function docAbove(remarks: readonly Remark[]): Remark[] {
  * of the file follows it.
  */
 export function docOfFile(
-  remarks: readonly Remark[],
+  entries: readonly LexedComment[],
   first: { readonly word: string; readonly afterBlank: boolean } | undefined,
-): Remark[] {
-  const begin = remarks.findIndex(remark => remark.isDoc)
+): LexedComment[] {
+  const begin = entries.findIndex(entry => entry.isDoc)
   if (begin < 0) return []
   let end = begin + 1
-  while (end < remarks.length && !remarks[end]?.afterBlank) end++
-  const setOff = end < remarks.length || !first || first.afterBlank || first.word === 'use' || first.word === 'export'
-  return setOff ? docAbove(remarks.slice(0, end)) : []
+  while (end < entries.length && !entries[end]?.afterBlank) end++
+  const setOff = end < entries.length || !first || first.afterBlank || first.word === 'use' || first.word === 'export'
+  return setOff ? docAbove(entries.slice(0, end)) : []
 }
 
 /**
  * The ordinary comments of a file and the offsets after its blank lines. `documented` has the offsets of nodes that accept doc comments.
  */
-export function placeRemarks(lexed: Lexed, documented: ReadonlySet<number>): { comments: Comment[]; gaps: number[] } {
-  const asDoc = new Set<Remark>(lexed.headDoc)
+export function attachComments(lexed: Lexed, documented: ReadonlySet<number>): { comments: Comment[]; gaps: number[] } {
+  const asDoc = new Set<LexedComment>(lexed.headDoc)
   const gaps: number[] = []
   lexed.tokens.forEach((token, i) => {
     const doc = lexed.docs.get(i)
     const claimed = doc !== undefined && documented.has(token.span.start)
-    if (claimed) for (const remark of doc) asDoc.add(remark)
+    if (claimed) for (const entry of doc) asDoc.add(entry)
     if (claimed ? doc[0]?.afterBlank : token.afterBlank) gaps.push(token.span.start)
   })
   const comments: Comment[] = []
-  for (const remark of lexed.remarks) {
-    if (asDoc.has(remark)) continue
+  for (const entry of lexed.allComments) {
+    if (asDoc.has(entry)) continue
     // A `///` line that documents no node becomes an ordinary comment.
-    const { comment } = remark
+    const { comment } = entry
     comments.push(tripled.test(comment.text) ? { ...comment, text: comment.text.slice(1) } : comment)
-    if (remark.afterBlank) gaps.push(remark.comment.span.start)
+    if (entry.afterBlank) gaps.push(entry.comment.span.start)
   }
   return { comments, gaps: gaps.sort((a, b) => a - b) }
 }
 
 export interface Lexed {
   readonly tokens: readonly Token[]
-  readonly remarks: readonly Remark[]
+  readonly allComments: readonly LexedComment[]
   /** The doc comments of the file. */
-  readonly headDoc: readonly Remark[]
+  readonly headDoc: readonly LexedComment[]
   /** The doc comments of each token, by its index. */
-  readonly docs: ReadonlyMap<number, readonly Remark[]>
+  readonly docs: ReadonlyMap<number, readonly LexedComment[]>
   readonly diagnostics: readonly Diagnostic[]
 }

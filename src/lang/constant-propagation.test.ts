@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { List } from '../core/value.ts'
 import { check } from './check.ts'
 import { expressionsIn } from './interpret/walk.ts'
-import { type Placed, Settled } from './constant-propagation.ts'
+import { type MachineContext, ConstantPropagation } from './constant-propagation.ts'
 import type { TMachine } from './typed.ts'
 
 const text = `
@@ -34,29 +34,29 @@ if (!program) throw new Error(diagnostics.map(one => one.message).join('\n'))
 const [machine] = program.modules.get('test')?.machines ?? []
 
 /** What each call of `on Go` is known to come to, by the name of the function. */
-function known(votes: readonly number[], placed: Omit<Placed, 'machine'>): Record<string, unknown> {
+function known(votes: readonly number[], context: Omit<MachineContext, 'machine'>): Record<string, unknown> {
   const one = machine as TMachine
-  const settled = new Settled({ votes: new List([...votes]) }, { machine: one, ...placed })
+  const constants = new ConstantPropagation({ votes: new List([...votes]) }, { machine: one, ...context })
   const body = one.handlers.find(by => by.shape?.name === 'Go')?.body ?? []
   const calls = [...expressionsIn(body)].flatMap(expr => (expr.kind === 'call' ? [expr] : []))
-  return Object.fromEntries(calls.map(call => [call.fn.name, settled.value(call)]))
+  return Object.fromEntries(calls.map(call => [call.fn.name, constants.value(call)]))
 }
 
 describe('what a configuration settles', () => {
-  const calm = { program, comes: (by: TMachine['handlers'][number]) => by.shape?.name !== 'Reload' }
+  const withoutReload = { program, canOccur: (by: TMachine['handlers'][number]) => by.shape?.name !== 'Reload' }
 
   it('is worked out through functions of fields that stay as they are', () => {
-    expect(known([1, 1, 1], calm)).toMatchObject({ breaksTies: false })
-    expect(known([1, 1], calm)).toMatchObject({ breaksTies: true })
+    expect(known([1, 1, 1], withoutReload)).toMatchObject({ breaksTies: false })
+    expect(known([1, 1], withoutReload)).toMatchObject({ breaksTies: true })
   })
   it('is nothing of who a node is, of what changes, of what is given, nor what cannot be worked out', () => {
-    const { breaksTies: _, ...others } = known([1, 1, 1], calm)
+    const { breaksTies: _, ...others } = known([1, 1, 1], withoutReload)
     expect(others).toEqual({ isFirst: undefined, hasMet: undefined, each: undefined, halves: undefined })
   })
   it('is not that where the field may be given another value', () => {
     expect(known([1, 1, 1], { program })).toMatchObject({ breaksTies: undefined })
   })
   it('is not looked for without the program', () => {
-    expect(known([1, 1, 1], { comes: calm.comes })).toMatchObject({ breaksTies: undefined })
+    expect(known([1, 1, 1], { canOccur: withoutReload.canOccur })).toMatchObject({ breaksTies: undefined })
   })
 })

@@ -8,10 +8,10 @@ import type { TExpr, TFn, THandler, TMachine, TPattern, TProgram } from './typed
 type Config = Readonly<Record<string, Value>>
 
 /** A machine in the context of a model. */
-export interface Placed {
+export interface MachineContext {
   readonly machine: TMachine
   /** Whether the input of a handler can occur in the model. */
-  readonly comes?: (handler: THandler) => boolean
+  readonly canOccur?: (handler: THandler) => boolean
   /** If this is given, calls with constant arguments are evaluated. */
   readonly program?: TProgram
 }
@@ -20,29 +20,29 @@ export interface Placed {
  * Constant propagation: evaluates expressions that depend only on a machine's configuration, so that other analyses can skip dead
  * branches. Given the machine, it also treats fields that always keep a constant initial value as constants.
  */
-export class Settled {
+export class ConstantPropagation {
   readonly #config: Config | undefined
-  readonly #placed: Placed | undefined
-  readonly #constant = new Map<string, Value>()
-  readonly #called = new Map<TExpr, Value | undefined>()
+  readonly #context: MachineContext | undefined
+  readonly #fields = new Map<string, Value>()
+  readonly #callResults = new Map<TExpr, Value | undefined>()
 
-  constructor(config: Config | undefined, placed?: Placed) {
+  constructor(config: Config | undefined, context?: MachineContext) {
     this.#config = config
-    this.#placed = placed
-    if (!placed) return
-    for (const [name, value] of this.#constants(placed)) this.#constant.set(name, value)
+    this.#context = context
+    if (!context) return
+    for (const [name, value] of this.#constantFields(context)) this.#fields.set(name, value)
     // Calls that read constant fields can be evaluated only now.
-    this.#called.clear()
+    this.#callResults.clear()
   }
 
   /** The fields that always keep their initial values. */
-  #constants({ machine: { state, handlers, routines }, comes = () => true }: Placed): Map<string, Value> {
+  #constantFields({ machine: { state, handlers, routines }, canOccur = () => true }: MachineContext): Map<string, Value> {
     const found = new Map<string, Value>()
     for (const { name, initial } of state) {
       const value = this.value(initial)
       if (value !== undefined) found.set(name, value)
     }
-    for (const { body } of [...handlers.filter(comes), ...routines])
+    for (const { body } of [...handlers.filter(canOccur), ...routines])
       for (const stmt of statementsIn(body)) {
         if (stmt.kind !== 'assign' || !('field' in stmt.target)) continue
         const first = found.get(stmt.target.field)
@@ -53,7 +53,7 @@ export class Settled {
   }
 
   /** The value of a condition, if it is constant. */
-  settled(expr: TExpr): boolean | undefined {
+  truthOf(expr: TExpr): boolean | undefined {
     const value = this.value(expr)
     return typeof value === 'boolean' ? value : undefined
   }
@@ -67,7 +67,7 @@ export class Settled {
       case 'config':
         return this.#config?.[expr.name]
       case 'field':
-        return this.#constant.get(expr.name)
+        return this.#fields.get(expr.name)
       case 'get': {
         const base = this.value(expr.base)
         return base instanceof Rec ? (base as unknown as Record<string, Value>)[expr.name] : undefined
@@ -103,16 +103,16 @@ export class Settled {
 
   /** The cached result of a call, if it is constant. */
   #result(call: TExpr & { kind: 'call' }): Value | undefined {
-    if (this.#called.has(call)) return this.#called.get(call)
-    const made = this.#worked(call)
-    this.#called.set(call, made)
+    if (this.#callResults.has(call)) return this.#callResults.get(call)
+    const made = this.#evaluate(call)
+    this.#callResults.set(call, made)
     return made
   }
 
-  #worked(call: TExpr & { kind: 'call' }): Value | undefined {
-    const { machine, program } = this.#placed ?? {}
+  #evaluate(call: TExpr & { kind: 'call' }): Value | undefined {
+    const { machine, program } = this.#context ?? {}
     if (!machine || !program || !this.#config || !this.#isClosed(call)) return undefined
-    const x = { self: 0, config: this.#config, state: Object.fromEntries(this.#constant) }
+    const x = { self: 0, config: this.#config, state: Object.fromEntries(this.#fields) }
     try {
       return compile(call, new Scope(program, machine.file))({ locals: [], x, world: undefined })
     } catch (error) {
@@ -126,9 +126,9 @@ export class Settled {
     const seen = new Set<TFn>()
     const isOpen = (part: TExpr, inside: boolean): boolean => {
       if (part.kind === 'local') return !inside
-      if (part.kind === 'field') return !this.#constant.has(part.name)
+      if (part.kind === 'field') return !this.#fields.has(part.name)
       if (part.kind === 'config') return this.#config?.[part.name] === undefined
-      if (!timeless.has(part.kind)) return true
+      if (!staticKinds.has(part.kind)) return true
       if (part.kind !== 'call' || seen.has(part.fn)) return false
       seen.add(part.fn)
       return [...expressionsOf(part.fn)].some(one => isOpen(one, true))
@@ -150,7 +150,7 @@ export class Settled {
 }
 
 /** The forms that can be evaluated before a run, because they read neither the node's identity nor the world. */
-const timeless: ReadonlySet<TExpr['kind']> = new Set<TExpr['kind']>([
+const staticKinds: ReadonlySet<TExpr['kind']> = new Set<TExpr['kind']>([
   ...(['literal', 'const', 'call', 'builtin', 'record', 'case', 'none', 'some', 'not', 'negate', 'binary'] as const),
   ...(['is', 'if', 'quantified', 'with', 'get', 'index', 'set', 'list', 'map', 'setOf', 'listOf', 'mapOf'] as const),
   ...(['range', 'match'] as const),

@@ -28,7 +28,7 @@ function grammarOf(start: Start): nearley.Grammar {
 }
 
 /** Columns of the shipped specs hold up to 82 states; each level of right-nested text (`not not …`) adds one to six. */
-const largestColumn = 1500
+const maxColumnStates = 1500
 
 /**
  * Parses a range of tokens. Each token is tested before nearley receives it, because nearley's own error report takes seconds on a long
@@ -46,7 +46,7 @@ export function earley(start: Start, tokens: readonly Token[], { from, to }: Ran
     next: (): Token | undefined => {
       const { table, current } = parser as unknown as { readonly table: readonly Column[]; readonly current: number }
       column = table[current] as Column
-      deep = column.states.length > largestColumn
+      deep = column.states.length > maxColumnStates
       const token = tokens[at]
       if (deep || !token || at >= to || !accepts(column, token)) return undefined
       at++

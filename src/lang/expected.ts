@@ -12,10 +12,10 @@ interface State {
   /** The column where the rule began. */
   readonly reference: number
 }
-export type Sign = string | { readonly literal?: string; readonly type?: string }
+export type GrammarSymbol = string | { readonly literal?: string; readonly type?: string }
 export interface Rule {
   readonly name: string
-  readonly symbols: readonly Sign[]
+  readonly symbols: readonly GrammarSymbol[]
 }
 export type Rules = Readonly<Record<string, readonly Rule[]>>
 
@@ -51,36 +51,36 @@ const operators: ReadonlySet<string> = new Set(
   'implies or and == != < <= > >= in not subset meets is ?? + - * / div mod & with . ['.split(' '),
 )
 /** A longer list of expected tokens is truncated. */
-const mostAlternatives = 6
+const maxAlternatives = 6
 
 /** Describes the expected tokens, as in "an operator, a statement or `}`". */
 export function expectedIn(column: Column, rules: Rules): string {
   const found = new Set<string>()
   const seen = new Set<string>()
-  const look = (sign: Sign): void => {
-    if (typeof sign !== 'string') {
-      found.add(sign.literal === undefined ? (kinds[sign.type as string] as string) : sign.literal)
+  const expand = (symbol: GrammarSymbol): void => {
+    if (typeof symbol !== 'string') {
+      found.add(symbol.literal === undefined ? (kinds[symbol.type as string] as string) : symbol.literal)
       return
     }
-    const name = expressionRules.has(sign) ? 'an expression' : names[sign]
+    const name = expressionRules.has(symbol) ? 'an expression' : names[symbol]
     if (name !== undefined) found.add(name)
-    else if (!seen.has(sign)) {
-      seen.add(sign)
-      for (const rule of rules[sign] ?? [])
+    else if (!seen.has(symbol)) {
+      seen.add(symbol)
+      for (const rule of rules[symbol] ?? [])
         for (const next of rule.symbols) {
-          look(next)
-          if (typeof next !== 'string' || !mayBeEmpty(rules, next)) break
+          expand(next)
+          if (typeof next !== 'string' || !isNullable(rules, next)) break
         }
     }
   }
   for (const { rule, dot, reference } of column.states) {
     const next = rule.symbols[dot]
-    if (next !== undefined && (reference < column.index || column.index === 0)) look(next)
+    if (next !== undefined && (reference < column.index || column.index === 0)) expand(next)
   }
   return phrase([...found])
 }
 
-function mayBeEmpty(rules: Rules, name: string): boolean {
+function isNullable(rules: Rules, name: string): boolean {
   return (rules[name] ?? []).some(rule => rule.symbols.length === 0)
 }
 
@@ -89,7 +89,7 @@ function phrase(found: readonly string[]): string {
   const kept = hits < 4 ? found : found.filter(one => !operators.has(one) && one !== '(')
   const words = kept.map(one => (one.includes(' ') || one.startsWith('`') ? one : `\`${one}\``)).sort(wordsFirst)
   if (hits >= 4) words.unshift('an operator')
-  const shown = words.length > mostAlternatives ? [...words.slice(0, mostAlternatives - 1), 'something else'] : words
+  const shown = words.length > maxAlternatives ? [...words.slice(0, maxAlternatives - 1), 'something else'] : words
   if (shown.length === 0) return 'nothing more'
   return shown.length === 1 ? (shown[0] as string) : `${shown.slice(0, -1).join(', ')} or ${shown.at(-1)}`
 }
@@ -102,17 +102,17 @@ function wordsFirst(a: string, b: string): number {
 /** Whether a token can come next. */
 export function accepts(column: Column, token: Token): boolean {
   return column.scannable.some(({ rule, dot }) => {
-    const sign = rule.symbols[dot] as Exclude<Sign, string>
-    return sign.type === undefined ? sign.literal === token.text : sign.type === token.type
+    const symbol = rule.symbols[dot] as Exclude<GrammarSymbol, string>
+    return symbol.type === undefined ? symbol.literal === token.text : symbol.type === token.type
   })
 }
 
 /** Whether a name could come next. */
 export function wantsName(column: Column): boolean {
-  return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<Sign, string>).type === 'name')
+  return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<GrammarSymbol, string>).type === 'name')
 }
 
 /** Whether this literal token could come next. */
 export function wants(column: Column, literal: string): boolean {
-  return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<Sign, string>).literal === literal)
+  return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<GrammarSymbol, string>).literal === literal)
 }

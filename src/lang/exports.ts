@@ -4,30 +4,30 @@ import type { Use } from './tree.ts'
 
 /** Resolves re-exports (`export use`), so that every name is imported from the module that declares it. */
 export function withExportsFollowed(files: readonly SourceTree[]): readonly SourceTree[] {
-  const passedOn = new Map<string, Qualified>()
+  const reexports = new Map<string, Qualified>()
   for (const { module, tree } of files)
     for (const use of tree.uses)
       if (use.exported)
         for (const name of use.names)
-          passedOn.set(`${module} ${name.source ?? name.text}`, { module: use.module.text, name: name.text })
-  if (passedOn.size === 0) return files
+          reexports.set(`${module} ${name.source ?? name.text}`, { module: use.module.text, name: name.text })
+  if (reexports.size === 0) return files
 
-  const homeOf = (module: string, name: string): Qualified => {
+  const originOf = (module: string, name: string): Qualified => {
     // A set ends a cycle, which is reported with the other cycles of modules.
-    const way = new Set<Qualified>([{ module, name }])
-    for (const one of way) way.add(passedOn.get(`${one.module} ${one.name}`) ?? one)
-    return [...way].at(-1) as Qualified
+    const chain = new Set<Qualified>([{ module, name }])
+    for (const one of chain) chain.add(reexports.get(`${one.module} ${one.name}`) ?? one)
+    return [...chain].at(-1) as Qualified
   }
   const followed = (use: Use): Use[] => {
-    const homes = use.names.map(name => homeOf(use.module.text, name.text))
+    const origins = use.names.map(name => originOf(use.module.text, name.text))
     // The module that was named stays in use, even if it declares none of the names.
-    return [...new Set([use.module.text, ...homes.map(one => one.module)])].map(text => ({
+    return [...new Set([use.module.text, ...origins.map(one => one.module)])].map(text => ({
       ...use,
       module: { ...use.module, text },
       names: use.names.flatMap((name, i) => {
-        const home = homes[i] as Qualified
-        if (home.module !== text) return []
-        return home.name === name.text ? name : { ...name, text: home.name, source: name.source ?? name.text }
+        const origin = origins[i] as Qualified
+        if (origin.module !== text) return []
+        return origin.name === name.text ? name : { ...name, text: origin.name, source: name.source ?? name.text }
       }),
     }))
   }

@@ -80,31 +80,31 @@ type Task = readonly [indent: number, mode: Mode, doc: Doc]
 /** The text of a document; `'one line'` breaks nowhere (and so is for documents without comments). */
 export function render(doc: Doc, how: 'lines' | 'one line'): string {
   const oneLine = how === 'one line'
-  const paper = new Paper()
+  const output = new Output()
   const tasks: Task[] = [[0, oneLine ? 'flat' : 'broken', doc]]
   for (let task = tasks.pop(); task; task = tasks.pop()) {
     const [at, mode, now] = task
-    if (typeof now === 'string') paper.write(now)
+    if (typeof now === 'string') output.write(now)
     else if (isList(now)) for (let i = now.length - 1; i >= 0; i--) tasks.push([at, mode, now[i] as Doc])
     else if (now.kind === 'indent') tasks.push([at + 2, mode, now.of])
     else if (now.kind === 'either') tasks.push([at, mode, now[mode]])
     else if (now.kind === 'stop') continue
-    else if (now.kind === 'comment') paper.comment(now, at)
+    else if (now.kind === 'comment') output.comment(now, at)
     else if (now.kind === 'group') {
-      const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - paper.column(at)))
+      const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - output.column(at)))
       tasks.push([at, flat ? 'flat' : 'broken', now.of])
     } else if (now.kind === 'line') {
-      if (mode === 'flat') paper.write(now.flat)
-      else paper.newline(at, false)
-    } else if (oneLine) paper.write(now.flat)
-    else paper.newline(at, now.blank)
+      if (mode === 'flat') output.write(now.flat)
+      else output.newline(at, false)
+    } else if (oneLine) output.write(now.flat)
+    else output.newline(at, now.blank)
   }
-  return paper.text()
+  return output.text()
 }
 
 /** Whether a task, and the text after it up to the next possible line break, fits in the remaining columns. */
-function fits(first: Task, rest: readonly Task[], room: number): boolean {
-  let left = room
+function fits(first: Task, rest: readonly Task[], columns: number): boolean {
+  let left = columns
   let next = rest.length
   const tasks: Task[] = [first]
   while (left >= 0) {
@@ -126,7 +126,7 @@ function fits(first: Task, rest: readonly Task[], room: number): boolean {
 }
 
 /** The output so far. A line break is deferred until more text follows, so that a trailing comment can be put before it. */
-class Paper {
+class Output {
   #out = ''
   #pending: { readonly breaks: number; readonly at: number } | undefined
   #afterComment = false
@@ -140,7 +140,7 @@ class Paper {
   write(text: string): void {
     const bare = this.#pending ? text.trimStart() : text
     if (bare === '') return
-    this.#settle()
+    this.#flush()
     this.#out += bare
     this.#afterComment = false
   }
@@ -152,7 +152,7 @@ class Paper {
     const after = this.#pending
     if (comment.alone || this.#afterComment || this.#out === '') {
       this.newline(at, false)
-      this.#settle()
+      this.#flush()
       this.#out += comment.text
       this.#pending = { breaks: 1, at }
     } else {
@@ -161,7 +161,7 @@ class Paper {
     }
     this.#afterComment = true
   }
-  #settle(): void {
+  #flush(): void {
     if (!this.#pending) return
     this.#out = this.#out.trimEnd() + '\n'.repeat(this.#pending.breaks) + ' '.repeat(this.#pending.at)
     this.#pending = undefined

@@ -1,5 +1,5 @@
 import { braces, brackets, commas, type Doc, group, indent, line, newline, softline, stop } from './format-doc.ts'
-import type { Ink } from './format-trivia.ts'
+import type { Trivia } from './format-trivia.ts'
 import { identDoc, namesDoc, patternDoc } from './format-names.ts'
 import { writeFloat, writeNumber, writeText } from './literals.ts'
 import type { Arg, BinaryOp, Expr, ExprArm, Generator, NamedArg, Pair, Pattern, QuantRange, Source } from './tree.ts'
@@ -35,20 +35,20 @@ const levelOfOp: Readonly<Record<BinaryOp, number>> = {
 }
 
 /** The context of an expression: its minimum precedence, and whether it may be open to the right (`isOpen`). */
-interface Seat {
+interface ExprContext {
   readonly level: number
   readonly open: boolean
 }
-const anywhere: Seat = { level: 0, open: true }
+const anywhere: ExprContext = { level: 0, open: true }
 /** The context before a `:`, where an open expression needs parentheses. */
-const closedSeat: Seat = { level: 0, open: false }
+const closedContext: ExprContext = { level: 0, open: false }
 /** The context after `at` and around `..` in world clauses, where a budget `<= n` may follow. */
-export const besideBudget: Seat = { level: levels.alternative, open: false }
+export const besideBudget: ExprContext = { level: levels.alternative, open: false }
 
-export function exprDoc(ink: Ink, expr: Expr, seat: Seat = anywhere): Doc {
-  const needsBrackets = levelOf(expr) < seat.level || (!seat.open && isOpen(expr))
-  if (!needsBrackets) return bare(ink, expr)
-  return group(['(', indent(softline, bare(ink, expr)), softline, ')'])
+export function exprDoc(trivia: Trivia, expr: Expr, context: ExprContext = anywhere): Doc {
+  const needsBrackets = levelOf(expr) < context.level || (!context.open && isOpen(expr))
+  if (!needsBrackets) return bare(trivia, expr)
+  return group(['(', indent(softline, bare(trivia, expr)), softline, ')'])
 }
 
 function levelOf(expr: Expr): number {
@@ -96,8 +96,8 @@ function rightLevel(op: BinaryOp): number {
   return op === 'implies' ? levels.implies : levelOfOp[op] + 1
 }
 
-function bare(ink: Ink, expr: Expr): Doc {
-  const here = () => ink.before(expr.span.start)
+function bare(trivia: Trivia, expr: Expr): Doc {
+  const here = () => trivia.before(expr.span.start)
   switch (expr.kind) {
     case 'number':
       return [here(), writeNumber(expr.value)]
@@ -110,44 +110,44 @@ function bare(ink: Ink, expr: Expr): Doc {
     case 'bool':
       return [here(), String(expr.value)]
     case 'empty':
-      return [here(), '{', ink.before(expr.span.end), '}']
+      return [here(), '{', trivia.before(expr.span.end), '}']
     case 'name':
     case 'upper':
-      return identDoc(ink, expr.name)
+      return identDoc(trivia, expr.name)
     case 'call':
     case 'make':
-      return [identDoc(ink, expr.name), argsDoc(ink, expr.args, expr.span.end)]
+      return [identDoc(trivia, expr.name), argsDoc(trivia, expr.args, expr.span.end)]
     case 'aggregate':
-      return [identDoc(ink, expr.name), '(', generated(ink, () => exprDoc(ink, expr.item), expr.gen, softline), ')']
+      return [identDoc(trivia, expr.name), '(', generated(trivia, () => exprDoc(trivia, expr.item), expr.gen, softline), ')']
     case 'unary':
-      if (expr.op === 'not') return ['not ', exprDoc(ink, expr.operand, { level: levels.not, open: true })]
-      return ['-', nextMinus(expr.operand), exprDoc(ink, expr.operand, { level: levels.minus, open: false })]
+      if (expr.op === 'not') return ['not ', exprDoc(trivia, expr.operand, { level: levels.not, open: true })]
+      return ['-', nextMinus(expr.operand), exprDoc(trivia, expr.operand, { level: levels.minus, open: false })]
     case 'binary':
-      return chain(ink, expr)
+      return chain(trivia, expr)
     case 'is':
       return [
-        exprDoc(ink, expr.subject, { level: levels.alternative, open: false }),
+        exprDoc(trivia, expr.subject, { level: levels.alternative, open: false }),
         ' is ',
-        patternDoc(ink, expr.pattern),
+        patternDoc(trivia, expr.pattern),
       ]
     case 'ifx':
-      return ifDoc(ink, expr)
+      return ifDoc(trivia, expr)
     case 'quantified':
-      return quantifiedDoc(ink, expr)
+      return quantifiedDoc(trivia, expr)
     case 'with':
       return [
-        [exprDoc(ink, expr.base, { level: levels.with, open: false }), ' with '],
+        [exprDoc(trivia, expr.base, { level: levels.with, open: false }), ' with '],
         braces(
-          expr.fields.map(field => namedDoc(ink, field)),
-          ink.before(expr.span.end),
+          expr.fields.map(field => namedDoc(trivia, field)),
+          trivia.before(expr.span.end),
         ),
       ]
     case 'dot':
-      return [exprDoc(ink, expr.base, { level: levels.postfix, open: false }), '.', identDoc(ink, expr.name)]
+      return [exprDoc(trivia, expr.base, { level: levels.postfix, open: false }), '.', identDoc(trivia, expr.name)]
     case 'index':
-      return [exprDoc(ink, expr.base, { level: levels.postfix, open: false }), '[', exprDoc(ink, expr.key), ']']
+      return [exprDoc(trivia, expr.base, { level: levels.postfix, open: false }), '[', exprDoc(trivia, expr.key), ']']
     default:
-      return collection(ink, expr)
+      return collection(trivia, expr)
   }
 }
 
@@ -156,38 +156,38 @@ type Collection = Extract<
   { readonly kind: 'set' | 'map' | 'list' | 'rangeList' | 'setOf' | 'mapOf' | 'listOf' | 'match' }
 >
 
-function collection(ink: Ink, expr: Collection): Doc {
+function collection(trivia: Trivia, expr: Collection): Doc {
   const end = expr.span.end
   switch (expr.kind) {
     case 'set':
       return braces(
-        expr.items.map(item => exprDoc(ink, item)),
-        ink.before(end),
+        expr.items.map(item => exprDoc(trivia, item)),
+        trivia.before(end),
       )
     case 'map':
       return braces(
-        expr.pairs.map(pair => pairDoc(ink, pair)),
-        ink.before(end),
+        expr.pairs.map(pair => pairDoc(trivia, pair)),
+        trivia.before(end),
       )
     case 'list':
       return brackets(
         '[',
-        expr.items.map(item => exprDoc(ink, item)),
+        expr.items.map(item => exprDoc(trivia, item)),
         ']',
-        ink.before(end),
+        trivia.before(end),
       )
     case 'rangeList':
-      return ['[', exprDoc(ink, expr.from), ' .. ', exprDoc(ink, expr.to), ink.before(end), ']']
+      return ['[', exprDoc(trivia, expr.from), ' .. ', exprDoc(trivia, expr.to), trivia.before(end), ']']
     case 'setOf':
-      return ['{', generated(ink, () => exprDoc(ink, expr.item), expr.gen, line), '}']
+      return ['{', generated(trivia, () => exprDoc(trivia, expr.item), expr.gen, line), '}']
     case 'mapOf':
-      return ['{', generated(ink, () => pairDoc(ink, expr.pair), expr.gen, line), '}']
+      return ['{', generated(trivia, () => pairDoc(trivia, expr.pair), expr.gen, line), '}']
     case 'listOf':
-      return ['[', generated(ink, () => exprDoc(ink, expr.item), expr.gen, softline), ']']
+      return ['[', generated(trivia, () => exprDoc(trivia, expr.item), expr.gen, softline), ']']
     case 'match': {
-      const subject = exprDoc(ink, expr.subject)
-      const arms = expr.arms.map((arm, i) => [matchNewline(i), armDoc(ink, arm)])
-      return ['match ', subject, ' {', indent(arms, ink.before(end)), newline, '}']
+      const subject = exprDoc(trivia, expr.subject)
+      const arms = expr.arms.map((arm, i) => [matchNewline(i), armDoc(trivia, arm)])
+      return ['match ', subject, ' {', indent(arms, trivia.before(end)), newline, '}']
     }
   }
 }
@@ -196,15 +196,15 @@ export function matchNewline(index: number): Doc {
   return { kind: 'newline', blank: false, flat: index === 0 ? ' ' : '  ' }
 }
 
-function armDoc(ink: Ink, arm: ExprArm): Doc {
-  const where = whereDoc(ink, arm)
-  return [where, ' =>', bodyDoc(ink, arm.value)]
+function armDoc(trivia: Trivia, arm: ExprArm): Doc {
+  const where = whereDoc(trivia, arm)
+  return [where, ' =>', bodyDoc(trivia, arm.value)]
 }
 
 /** `pattern where condition`, before the `=>` of an arm. */
-export function whereDoc(ink: Ink, arm: { readonly pattern: Pattern; readonly where?: Expr }): Doc {
-  const pattern = patternDoc(ink, arm.pattern)
-  return arm.where ? [pattern, ' where ', exprDoc(ink, arm.where)] : pattern
+export function whereDoc(trivia: Trivia, arm: { readonly pattern: Pattern; readonly where?: Expr }): Doc {
+  const pattern = patternDoc(trivia, arm.pattern)
+  return arm.where ? [pattern, ' where ', exprDoc(trivia, arm.where)] : pattern
 }
 
 /** Keeps `- -x` from looking like an operator of its own. */
@@ -213,98 +213,98 @@ function nextMinus(operand: Expr): Doc {
 }
 
 /** Prints a chain of operators of one precedence on one line, or else starts a line with each operator. */
-function chain(ink: Ink, expr: Extract<Expr, { readonly kind: 'binary' }>): Doc {
+function chain(trivia: Trivia, expr: Extract<Expr, { readonly kind: 'binary' }>): Doc {
   const level = levelOfOp[expr.op]
-  const goesOn = (operand: Expr) =>
+  const continuesChain = (operand: Expr) =>
     operand.kind === 'binary' && levelOfOp[operand.op] === level && level !== levels.compare
-  const operands: { readonly op: BinaryOp | undefined; readonly operand: Expr; readonly seat: Seat }[] = []
+  const operands: { readonly op: BinaryOp | undefined; readonly operand: Expr; readonly context: ExprContext }[] = []
   if (expr.op === 'implies') {
     let at: Expr = expr
     let op: BinaryOp | undefined
     for (; at.kind === 'binary' && at.op === 'implies'; at = at.right) {
-      operands.push({ op, operand: at.left, seat: { level: leftLevel('implies'), open: false } })
+      operands.push({ op, operand: at.left, context: { level: leftLevel('implies'), open: false } })
       op = 'implies'
     }
-    operands.push({ op, operand: at, seat: { level: levels.implies, open: true } })
+    operands.push({ op, operand: at, context: { level: levels.implies, open: true } })
   } else {
     let at: Expr = expr
-    for (; at === expr || goesOn(at); at = (at as typeof expr).left) {
+    for (; at === expr || continuesChain(at); at = (at as typeof expr).left) {
       const { op, right } = at as typeof expr
       operands.unshift({
         op,
         operand: right,
-        seat: { level: rightLevel(op), open: at === expr && level <= levels.and },
+        context: { level: rightLevel(op), open: at === expr && level <= levels.and },
       })
     }
-    operands.unshift({ op: undefined, operand: at, seat: { level: leftLevel(expr.op), open: false } })
+    operands.unshift({ op: undefined, operand: at, context: { level: leftLevel(expr.op), open: false } })
   }
-  const docs = operands.map(({ op, operand, seat }) => {
-    const doc = exprDoc(ink, operand, seat)
+  const docs = operands.map(({ op, operand, context }) => {
+    const doc = exprDoc(trivia, operand, context)
     return op ? [line, `${op} `, doc] : doc
   })
   return group([docs[0] as Doc, indent(docs.slice(1))])
 }
 
 /** `if a then b`, `else if c then d`, `else e`, each on a line of its own if one line is too short. */
-function ifDoc(ink: Ink, expr: Extract<Expr, { readonly kind: 'ifx' }>): Doc {
+function ifDoc(trivia: Trivia, expr: Extract<Expr, { readonly kind: 'ifx' }>): Doc {
   const docs: Doc[] = []
   let at: Expr = expr
   for (; at.kind === 'ifx'; at = at.otherwise) {
-    const condition = exprDoc(ink, at.condition)
-    const then = exprDoc(ink, at.then)
+    const condition = exprDoc(trivia, at.condition)
+    const then = exprDoc(trivia, at.then)
     docs.push(group(['if ', condition, indent(line, 'then ', then)]), line, 'else ')
   }
-  return group([...docs, exprDoc(ink, at)])
+  return group([...docs, exprDoc(trivia, at)])
 }
 
-function quantifiedDoc(ink: Ink, expr: Extract<Expr, { readonly kind: 'quantified' }>): Doc {
-  return group([`${expr.quantifier} `, rangesDoc(ink, expr.ranges), ':', indent(line, exprDoc(ink, expr.body))])
+function quantifiedDoc(trivia: Trivia, expr: Extract<Expr, { readonly kind: 'quantified' }>): Doc {
+  return group([`${expr.quantifier} `, rangesDoc(trivia, expr.ranges), ':', indent(line, exprDoc(trivia, expr.body))])
 }
 
-export function rangesDoc(ink: Ink, ranges: readonly QuantRange[]): Doc {
-  return commas(ranges.map(range => [namesDoc(ink, range.names), ' in ', sourceDoc(ink, range.source)]))
+export function rangesDoc(trivia: Trivia, ranges: readonly QuantRange[]): Doc {
+  return commas(ranges.map(range => [namesDoc(trivia, range.names), ' in ', sourceDoc(trivia, range.source)]))
 }
 
 /** `item for names in source where … by …`, between brackets that are the caller's. */
-function generated(ink: Ink, item: () => Doc, gen: Generator, edge: Doc): Doc {
+function generated(trivia: Trivia, item: () => Doc, gen: Generator, edge: Doc): Doc {
   const first = item()
-  const names = namesDoc(ink, gen.names)
-  const parts: Doc[] = [first, line, 'for ', names, ' in ', sourceDoc(ink, gen.source)]
-  if (gen.where) parts.push(line, 'where ', exprDoc(ink, gen.where))
-  if (gen.by.length > 0) parts.push(line, 'by ', commas(gen.by.map(key => exprDoc(ink, key))))
+  const names = namesDoc(trivia, gen.names)
+  const parts: Doc[] = [first, line, 'for ', names, ' in ', sourceDoc(trivia, gen.source)]
+  if (gen.where) parts.push(line, 'where ', exprDoc(trivia, gen.where))
+  if (gen.by.length > 0) parts.push(line, 'by ', commas(gen.by.map(key => exprDoc(trivia, key))))
   return group([indent(edge, parts), edge])
 }
 
-export function sourceDoc(ink: Ink, source: Source): Doc {
-  if (source.kind !== 'span') return exprDoc(ink, source)
-  const from = exprDoc(ink, source.from)
-  return [from, ' .. ', exprDoc(ink, source.to)]
+export function sourceDoc(trivia: Trivia, source: Source): Doc {
+  if (source.kind !== 'span') return exprDoc(trivia, source)
+  const from = exprDoc(trivia, source.from)
+  return [from, ' .. ', exprDoc(trivia, source.to)]
 }
 
-function pairDoc(ink: Ink, pair: Pair): Doc {
-  const key = exprDoc(ink, pair.key, closedSeat)
-  return [key, ': ', exprDoc(ink, pair.value)]
+function pairDoc(trivia: Trivia, pair: Pair): Doc {
+  const key = exprDoc(trivia, pair.key, closedContext)
+  return [key, ': ', exprDoc(trivia, pair.value)]
 }
 
-export function namedDoc(ink: Ink, { name, value }: Pick<NamedArg, 'name' | 'value'>): Doc {
-  const label = identDoc(ink, name)
-  return [label, ': ', exprDoc(ink, value)]
+export function namedDoc(trivia: Trivia, { name, value }: Pick<NamedArg, 'name' | 'value'>): Doc {
+  const label = identDoc(trivia, name)
+  return [label, ': ', exprDoc(trivia, value)]
 }
 
-export function argsDoc(ink: Ink, args: readonly Arg[], end: number): Doc {
-  const docs = args.map(arg => (arg.kind === 'arg' ? exprDoc(ink, arg.value) : namedDoc(ink, arg)))
-  return brackets('(', docs, ')', ink.before(end))
+export function argsDoc(trivia: Trivia, args: readonly Arg[], end: number): Doc {
+  const docs = args.map(arg => (arg.kind === 'arg' ? exprDoc(trivia, arg.value) : namedDoc(trivia, arg)))
+  return brackets('(', docs, ')', trivia.before(end))
 }
 
 /** Prints the right side of `=`, `:=`, `=>` or `:`. A bracketed expression starts on the same line; others may move to the next. */
-export function hanging(ink: Ink, expr: Expr): Doc {
-  const doc = exprDoc(ink, expr)
+export function hanging(trivia: Trivia, expr: Expr): Doc {
+  const doc = exprDoc(trivia, expr)
   return bracketed.has(expr.kind) ? [' ', doc] : group(indent(line, doc))
 }
 
 /** The body of a function or an arm goes to the next line as a whole, unless it is a `match`, whose arms have lines of their own. */
-export function bodyDoc(ink: Ink, expr: Expr): Doc {
-  return expr.kind === 'match' ? hanging(ink, expr) : [stop, group(indent(line, exprDoc(ink, expr)))]
+export function bodyDoc(trivia: Trivia, expr: Expr): Doc {
+  return expr.kind === 'match' ? hanging(trivia, expr) : [stop, group(indent(line, exprDoc(trivia, expr)))]
 }
 
 const bracketed: ReadonlySet<Expr['kind']> = new Set<Expr['kind']>([

@@ -1,6 +1,6 @@
 import { braces, commas, type Doc, group, indent, line, listOf, newline } from './format-doc.ts'
 import { argsDoc, besideBudget, exprDoc, hanging, namedDoc, rangesDoc, sourceDoc } from './format-expr.ts'
-import { type Ink, stack } from './format-trivia.ts'
+import { type Trivia, stack } from './format-trivia.ts'
 import { identDoc, namesDoc } from './format-names.ts'
 import { timerDoc } from './format-stmt.ts'
 import { writeDuration, writeNumber, writeText } from './literals.ts'
@@ -16,63 +16,63 @@ import type {
   WorldClause,
 } from './tree.ts'
 
-export function propertyDoc(ink: Ink, { temporal, severity, name, each, condition, goal }: PropertyDecl): Doc {
+export function propertyDoc(trivia: Trivia, { temporal, severity, name, each, condition, goal }: PropertyDecl): Doc {
   const label: Doc = [
     `${temporal} `,
     severity ? `${severity} ` : '',
-    identDoc(ink, name),
-    each ? [' for ', rangesDoc(ink, each)] : '',
+    identDoc(trivia, name),
+    each ? [' for ', rangesDoc(trivia, each)] : '',
     ':',
   ]
-  if (!goal) return [label, hanging(ink, condition)]
-  const first = exprDoc(ink, condition)
-  return group([label, indent(line, first, line, '~> ', exprDoc(ink, goal))])
+  if (!goal) return [label, hanging(trivia, condition)]
+  const first = exprDoc(trivia, condition)
+  return group([label, indent(line, first, line, '~> ', exprDoc(trivia, goal))])
 }
 
-export function modelPartDoc(ink: Ink, part: Exclude<ModelPart, PropertyDecl>): Doc {
+export function modelPartDoc(trivia: Trivia, part: Exclude<ModelPart, PropertyDecl>): Doc {
   switch (part.kind) {
     case 'nodes': {
       if (part.count === undefined) {
-        const name: Doc = part.group ? [' ', identDoc(ink, part.group)] : ''
-        return ['nodes', name, part.configs.length === 0 ? ' {}' : configsDoc(ink, part.configs, ' ')]
+        const name: Doc = part.group ? [' ', identDoc(trivia, part.group)] : ''
+        return ['nodes', name, part.configs.length === 0 ? ' {}' : configsDoc(trivia, part.configs, ' ')]
       }
-      const name: Doc = part.group ? [identDoc(ink, part.group), ': '] : ''
-      const of: Doc = part.stack ? [' of ', identDoc(ink, part.stack)] : ''
-      return ['nodes ', name, writeNumber(part.count), of, configsDoc(ink, part.configs, ' ')]
+      const name: Doc = part.group ? [identDoc(trivia, part.group), ': '] : ''
+      const of: Doc = part.stack ? [' of ', identDoc(trivia, part.stack)] : ''
+      return ['nodes ', name, writeNumber(part.count), of, configsDoc(trivia, part.configs, ' ')]
     }
     case 'world':
-      return worldDoc(ink, part)
+      return worldDoc(trivia, part)
     case 'monitors':
-      return ['monitors ', listOf(part.names.map(name => identDoc(ink, name)))]
+      return ['monitors ', listOf(part.names.map(name => identDoc(trivia, name)))]
     case 'fair':
-      return [`fair ${part.strength} `, listOf(part.words.map(word => identDoc(ink, word)))]
+      return [`fair ${part.strength} `, listOf(part.words.map(word => identDoc(trivia, word)))]
     case 'expect':
-      return ['expect ', listOf(part.outcomes.map(outcome => outcomeDoc(ink, outcome)))]
+      return ['expect ', listOf(part.outcomes.map(outcome => outcomeDoc(trivia, outcome)))]
     case 'within': {
-      const name = identDoc(ink, part.name)
-      return ['within ', name, ':', hanging(ink, part.bound)]
+      const name = identDoc(trivia, part.name)
+      return ['within ', name, ':', hanging(trivia, part.bound)]
     }
     case 'refines': {
-      const head: Doc = ['refines ', identDoc(ink, part.name), ': ', identDoc(ink, part.model), ' ']
+      const head: Doc = ['refines ', identDoc(trivia, part.name), ': ', identDoc(trivia, part.model), ' ']
       const pairs = part.mapping.map(one =>
-        group([exprDoc(ink, one.concrete), indent(line, 'as ', exprDoc(ink, one.abstract))]),
+        group([exprDoc(trivia, one.concrete), indent(line, 'as ', exprDoc(trivia, one.abstract))]),
       )
-      return [head, braces(pairs, ink.before(part.span.end))]
+      return [head, braces(pairs, trivia.before(part.span.end))]
     }
     case 'begins': {
-      const name = identDoc(ink, part.name)
-      return ['begins ', name, ':', hanging(ink, part.when)]
+      const name = identDoc(trivia, part.name)
+      return ['begins ', name, ':', hanging(trivia, part.when)]
     }
     case 'deadlock':
-      return part.unless ? ['no deadlock unless', hanging(ink, part.unless)] : 'no deadlock'
+      return part.unless ? ['no deadlock unless', hanging(trivia, part.unless)] : 'no deadlock'
   }
 }
 
 /** Budgets alone may stand on one line; a world with links, views or operators has a line for each clause. */
-function worldDoc(ink: Ink, world: Extract<ModelPart, { readonly kind: 'world' }>): Doc {
+function worldDoc(trivia: Trivia, world: Extract<ModelPart, { readonly kind: 'world' }>): Doc {
   const { clauses, span } = world
-  if (clauses.length === 0) return ['world {', ink.before(span.end), '}']
-  const inner = stack(ink, clauses, { print: clause => clauseDoc(ink, clause), end: span.end })
+  if (clauses.length === 0) return ['world {', trivia.before(span.end), '}']
+  const inner = stack(trivia, clauses, { print: clause => clauseDoc(trivia, clause), end: span.end })
   const budgets = clauses.every(clause => clause.kind === 'faults' || clause.kind === 'timersEarly')
   if (!budgets || clauses.length > 3) return ['world {', indent(inner), newline, '}']
   return group(['world {', indent(budgetLine(inner)), line, '}'], 100)
@@ -87,10 +87,10 @@ function budgetLine(doc: Doc): Doc {
   )
 }
 
-function clauseDoc(ink: Ink, clause: WorldClause): Doc {
+function clauseDoc(trivia: Trivia, clause: WorldClause): Doc {
   switch (clause.kind) {
     case 'links': {
-      const options = clause.options.map(option => [', ', optionDoc(ink, option)])
+      const options = clause.options.map(option => [', ', optionDoc(trivia, option)])
       return ['links ', clause.transport, options]
     }
     case 'faults':
@@ -102,7 +102,7 @@ function clauseDoc(ink: Ink, clause: WorldClause): Doc {
         const { least, most, signals } = clause.running
         return [
           `clocks running, every ${writeDuration(least)} .. ${writeDuration(most)}`,
-          signals.map(({ role, signal }) => [`, ${role} `, identDoc(ink, signal)]),
+          signals.map(({ role, signal }) => [`, ${role} `, identDoc(trivia, signal)]),
         ]
       }
       if (!clause.timed) return 'clocks untimed'
@@ -111,28 +111,28 @@ function clauseDoc(ink: Ink, clause: WorldClause): Doc {
       return `clocks timed, tick ${writeDuration(tick)}${rate}`
     }
     case 'schedule':
-      return ['schedule', actsDoc(ink, clause.acts, clause.span.end)]
+      return ['schedule', actsDoc(trivia, clause.acts, clause.span.end)]
     case 'initially':
     case 'operator': {
-      const signal = identDoc(ink, clause.signal)
+      const signal = identDoc(trivia, clause.signal)
       const choices = clause.choices.map(choice => {
-        const name = identDoc(ink, choice.name)
-        return [name, ' in ', sourceDoc(ink, choice.source)]
+        const name = identDoc(trivia, choice.name)
+        return [name, ' in ', sourceDoc(trivia, choice.source)]
       })
       const offered: Doc = choices.length > 0 ? ['(', commas(choices), ')'] : ''
-      const at: Doc = clause.at ? exprDoc(ink, clause.at, besideBudget) : 'any node'
+      const at: Doc = clause.at ? exprDoc(trivia, clause.at, besideBudget) : 'any node'
       const head: Doc = [`${clause.kind} `, signal, offered, ' at ', at]
       if (clause.kind === 'operator') return [head, budget(clause.most)]
-      return clause.where ? group([head, indent(line, 'where ', exprDoc(ink, clause.where))]) : head
+      return clause.where ? group([head, indent(line, 'where ', exprDoc(trivia, clause.where))]) : head
     }
     case 'gone':
-      return ['gone after ', identDoc(ink, clause.signal)]
+      return ['gone after ', identDoc(trivia, clause.signal)]
     case 'views':
       return [
         'views ',
-        namesDoc(ink, [clause.installed, clause.multicast, clause.deliver]),
+        namesDoc(trivia, [clause.installed, clause.multicast, clause.deliver]),
         clause.anyOrder ? ', any order' : '',
-        clause.turns ? [', turns ', identDoc(ink, clause.turns)] : '',
+        clause.turns ? [', turns ', identDoc(trivia, clause.turns)] : '',
       ]
   }
 }
@@ -141,32 +141,32 @@ function budget(most: number | undefined): string {
   return most === undefined ? '' : ` <= ${writeNumber(most)}`
 }
 
-function optionDoc(ink: Ink, option: LinkOption): Doc {
+function optionDoc(trivia: Trivia, option: LinkOption): Doc {
   if (option.kind === 'budget') return option.name + budget(option.most)
-  if (option.kind === 'notice') return ['notice ', identDoc(ink, option.signal)]
-  const least = exprDoc(ink, option.least, besideBudget)
-  return ['delay ', least, ' .. ', exprDoc(ink, option.most, besideBudget)]
+  if (option.kind === 'notice') return ['notice ', identDoc(trivia, option.signal)]
+  const least = exprDoc(trivia, option.least, besideBudget)
+  return ['delay ', least, ' .. ', exprDoc(trivia, option.most, besideBudget)]
 }
 
 /** `{ a: 1, Machine { b: 2 } }`, or nothing. */
-function configsDoc(ink: Ink, configs: readonly Config[], before: string): Doc {
+function configsDoc(trivia: Trivia, configs: readonly Config[], before: string): Doc {
   if (configs.length === 0) return ''
   const docs = configs.map(config => {
-    if (config.kind === 'setting') return namedDoc(ink, config)
-    const machine = identDoc(ink, config.machine)
+    if (config.kind === 'setting') return namedDoc(trivia, config)
+    const machine = identDoc(trivia, config.machine)
     return [
       machine,
       ' ',
       braces(
-        config.settings.map(setting => namedDoc(ink, setting)),
-        ink.before(config.span.end),
+        config.settings.map(setting => namedDoc(trivia, setting)),
+        trivia.before(config.span.end),
       ),
     ]
   })
   return [before, braces(docs)]
 }
 
-function outcomeDoc(ink: Ink, outcome: Outcome): Doc {
+function outcomeDoc(trivia: Trivia, outcome: Outcome): Doc {
   switch (outcome.kind) {
     case 'verdict':
       return outcome.verdict
@@ -174,7 +174,7 @@ function outcomeDoc(ink: Ink, outcome: Outcome): Doc {
       return `${outcome.what} ${writeNumber(outcome.count)}`
     case 'violated': {
       const steps = outcome.steps === undefined ? '' : ` in ${writeNumber(outcome.steps)} steps`
-      return ['violated ', identDoc(ink, outcome.property), steps]
+      return ['violated ', identDoc(trivia, outcome.property), steps]
     }
   }
 }
@@ -183,22 +183,22 @@ export function changeDoc({ from, to }: MutantDecl['changes'][number]): Doc {
   return `change \`${from}\` to \`${to}\``
 }
 
-export function scenarioDoc(ink: Ink, { title, model, configs, acts, span }: ScenarioDecl): Doc {
-  const name = identDoc(ink, model)
-  const given = configsDoc(ink, configs, ' with ')
-  return [`scenario ${writeText(title)} on `, name, given, actsDoc(ink, acts, span.end)]
+export function scenarioDoc(trivia: Trivia, { title, model, configs, acts, span }: ScenarioDecl): Doc {
+  const name = identDoc(trivia, model)
+  const given = configsDoc(trivia, configs, ' with ')
+  return [`scenario ${writeText(title)} on `, name, given, actsDoc(trivia, acts, span.end)]
 }
 
-function actsDoc(ink: Ink, acts: readonly Act[], end: number): Doc {
-  const inner = stack(ink, acts, { print: act => actDoc(ink, act), end })
+function actsDoc(trivia: Trivia, acts: readonly Act[], end: number): Doc {
+  const inner = stack(trivia, acts, { print: act => actDoc(trivia, act), end })
   const empty = acts.length === 0 && Array.isArray(inner) && inner.every(one => one === '')
   return empty ? ' {}' : [' {', indent(inner), newline, '}']
 }
 
-function actDoc(ink: Ink, act: Act): Doc {
+function actDoc(trivia: Trivia, act: Act): Doc {
   switch (act.kind) {
     case 'settle':
-      return act.duration ? ['settle for ', exprDoc(ink, act.duration)] : 'settle'
+      return act.duration ? ['settle for ', exprDoc(trivia, act.duration)] : 'settle'
     case 'heal':
       return 'heal'
     case 'split':
@@ -214,20 +214,20 @@ function actDoc(ink: Ink, act: Act): Doc {
     case 'deliver':
     case 'lose': {
       const from = act.from === undefined ? '' : ` from ${writeNumber(act.from)}`
-      return [`${act.kind} `, identDoc(ink, act.message), `${from} to ${writeNumber(act.to)}`]
+      return [`${act.kind} `, identDoc(trivia, act.message), `${from} to ${writeNumber(act.to)}`]
     }
     case 'fire':
-      return ['fire ', timerDoc(ink, act.timer), ` at ${writeNumber(act.at)}`]
+      return ['fire ', timerDoc(trivia, act.timer), ` at ${writeNumber(act.at)}`]
     case 'run': {
-      const signal = identDoc(ink, act.signal)
+      const signal = identDoc(trivia, act.signal)
       return [
         'run ',
         signal,
-        act.args.length > 0 ? argsDoc(ink, act.args, act.args.at(-1)?.span.end ?? 0) : '',
+        act.args.length > 0 ? argsDoc(trivia, act.args, act.args.at(-1)?.span.end ?? 0) : '',
         ` at ${writeNumber(act.at)}`,
       ]
     }
     case 'expectThat':
-      return ['expect ', exprDoc(ink, act.condition)]
+      return ['expect ', exprDoc(trivia, act.condition)]
   }
 }

@@ -1,6 +1,6 @@
 import { type Doc, group, indent, line, newline, stop } from './format-doc.ts'
 import { argsDoc, exprDoc, hanging, matchNewline, sourceDoc, whereDoc } from './format-expr.ts'
-import { type Ink, stack } from './format-trivia.ts'
+import { type Trivia, stack } from './format-trivia.ts'
 import { identDoc, namesDoc, typeDoc } from './format-names.ts'
 import { writeText } from './literals.ts'
 import type { Block, Place, Stmt, StmtArm, TimerRef } from './tree.ts'
@@ -9,8 +9,8 @@ import type { Block, Place, Stmt, StmtArm, TimerRef } from './tree.ts'
 const shortLine = 100
 
 /** A block of one simple statement may stand on one line; all others have a line for each statement. */
-export function blockDoc(ink: Ink, block: Block): Doc {
-  const inner = stack(ink, block.statements, { print: stmt => stmtDoc(ink, stmt), end: block.span.end })
+export function blockDoc(trivia: Trivia, block: Block): Doc {
+  const inner = stack(trivia, block.statements, { print: stmt => stmtDoc(trivia, stmt), end: block.span.end })
   if (block.statements.length === 0) return isEmpty(inner) ? '{}' : ['{', indent(inner), newline, '}']
   if (!isSmall(block)) return ['{', indent(inner), newline, '}']
   return group(['{', indent(softened(inner)), line, '}'], shortLine)
@@ -33,43 +33,43 @@ function softened(doc: Doc): Doc {
   return only ? docs.map(one => (typeof one === 'object' && 'kind' in one && one.kind === 'newline' ? line : one)) : doc
 }
 
-export function stmtDoc(ink: Ink, stmt: Stmt): Doc {
+export function stmtDoc(trivia: Trivia, stmt: Stmt): Doc {
   switch (stmt.kind) {
     case 'let':
     case 'var': {
-      const name = identDoc(ink, stmt.name)
-      const type: Doc = stmt.type ? [': ', typeDoc(ink, stmt.type)] : ''
-      return [`${stmt.kind} `, name, type, ' =', hanging(ink, stmt.value)]
+      const name = identDoc(trivia, stmt.name)
+      const type: Doc = stmt.type ? [': ', typeDoc(trivia, stmt.type)] : ''
+      return [`${stmt.kind} `, name, type, ' =', hanging(trivia, stmt.value)]
     }
     case 'assign': {
-      const place = placeDoc(ink, stmt.place)
-      return [place, ' :=', hanging(ink, stmt.value)]
+      const place = placeDoc(trivia, stmt.place)
+      return [place, ' :=', hanging(trivia, stmt.value)]
     }
     case 'if':
-      return ifStmtDoc(ink, stmt)
+      return ifStmtDoc(trivia, stmt)
     case 'for': {
-      const names = namesDoc(ink, stmt.names)
-      const source = sourceDoc(ink, stmt.source)
-      return ['for ', names, ' in ', source, ' ', blockDoc(ink, stmt.body)]
+      const names = namesDoc(trivia, stmt.names)
+      const source = sourceDoc(trivia, stmt.source)
+      return ['for ', names, ' in ', source, ' ', blockDoc(trivia, stmt.body)]
     }
     case 'while': {
-      const condition = exprDoc(ink, stmt.condition)
-      const limit = exprDoc(ink, stmt.limit)
-      return ['while ', condition, ' limit ', limit, ' ', blockDoc(ink, stmt.body)]
+      const condition = exprDoc(trivia, stmt.condition)
+      const limit = exprDoc(trivia, stmt.limit)
+      return ['while ', condition, ' limit ', limit, ' ', blockDoc(trivia, stmt.body)]
     }
     case 'when': {
-      const condition = exprDoc(ink, stmt.condition)
+      const condition = exprDoc(trivia, stmt.condition)
       return stmt.reason === undefined ? ['when ', condition] : elseDoc('when ', condition, stmt.reason)
     }
     case 'matchStmt': {
-      const subject = exprDoc(ink, stmt.subject)
-      const arms = stmt.arms.map((arm, i) => [matchNewline(i), stmtArmDoc(ink, arm)])
-      return ['match ', subject, ' {', indent(arms, ink.before(stmt.span.end)), newline, '}']
+      const subject = exprDoc(trivia, stmt.subject)
+      const arms = stmt.arms.map((arm, i) => [matchNewline(i), stmtArmDoc(trivia, arm)])
+      return ['match ', subject, ' {', indent(arms, trivia.before(stmt.span.end)), newline, '}']
     }
     case 'return':
-      return stmt.value ? ['return', hanging(ink, stmt.value)] : 'return'
+      return stmt.value ? ['return', hanging(trivia, stmt.value)] : 'return'
     default:
-      return effectDoc(ink, stmt)
+      return effectDoc(trivia, stmt)
   }
 }
 
@@ -78,29 +78,29 @@ type Effect = Exclude<
   { readonly kind: 'let' | 'var' | 'assign' | 'if' | 'for' | 'while' | 'when' | 'matchStmt' | 'return' }
 >
 
-function effectDoc(ink: Ink, stmt: Effect): Doc {
+function effectDoc(trivia: Trivia, stmt: Effect): Doc {
   switch (stmt.kind) {
     case 'ignore':
       return `ignore ${writeText(stmt.reason)}`
     case 'callStmt':
-      return [identDoc(ink, stmt.name), argsDoc(ink, stmt.args, stmt.span.end)]
+      return [identDoc(trivia, stmt.name), argsDoc(trivia, stmt.args, stmt.span.end)]
     case 'emit':
-      return ['emit ', exprDoc(ink, stmt.signal)]
+      return ['emit ', exprDoc(trivia, stmt.signal)]
     case 'send': {
-      const message = exprDoc(ink, stmt.message)
-      return ['send ', message, ' to ', exprDoc(ink, stmt.to)]
+      const message = exprDoc(trivia, stmt.message)
+      return ['send ', message, ' to ', exprDoc(trivia, stmt.to)]
     }
     case 'arm': {
-      const timer = timerDoc(ink, stmt.timer)
-      return stmt.duration ? ['arm ', timer, ' for ', exprDoc(ink, stmt.duration)] : ['arm ', timer]
+      const timer = timerDoc(trivia, stmt.timer)
+      return stmt.duration ? ['arm ', timer, ' for ', exprDoc(trivia, stmt.duration)] : ['arm ', timer]
     }
     case 'cancel':
-      return ['cancel ', timerDoc(ink, stmt.timer)]
+      return ['cancel ', timerDoc(trivia, stmt.timer)]
     case 'become':
-      return ['become ', identDoc(ink, stmt.phase)]
+      return ['become ', identDoc(trivia, stmt.phase)]
     case 'assert': {
-      const name = identDoc(ink, stmt.name)
-      return ['assert ', name, ':', hanging(ink, stmt.condition)]
+      const name = identDoc(trivia, stmt.name)
+      return ['assert ', name, ':', hanging(trivia, stmt.condition)]
     }
   }
 }
@@ -111,15 +111,15 @@ export function elseDoc(word: string, condition: Doc, reason: string): Doc {
 }
 
 /** On one line only if every branch is small and there are at most two of them. */
-function ifStmtDoc(ink: Ink, stmt: Extract<Stmt, { readonly kind: 'if' }>): Doc {
+function ifStmtDoc(trivia: Trivia, stmt: Extract<Stmt, { readonly kind: 'if' }>): Doc {
   const branches: { readonly head: Doc; readonly body: Doc; readonly small: boolean }[] = []
   let at: Stmt | Block | undefined = stmt
   while (at?.kind === 'if') {
-    const head: Doc = [branches.length > 0 ? ' else if ' : 'if ', exprDoc(ink, at.condition), ' ']
-    branches.push({ head, body: blockDoc(ink, at.then), small: isSmall(at.then) })
+    const head: Doc = [branches.length > 0 ? ' else if ' : 'if ', exprDoc(trivia, at.condition), ' ']
+    branches.push({ head, body: blockDoc(trivia, at.then), small: isSmall(at.then) })
     at = at.otherwise
   }
-  if (at) branches.push({ head: ' else ', body: blockDoc(ink, at as Block), small: isSmall(at as Block) })
+  if (at) branches.push({ head: ' else ', body: blockDoc(trivia, at as Block), small: isSmall(at as Block) })
   const together = branches.every(branch => branch.small) && branches.length <= 2
   const docs = branches.map(({ head, body }) => [head, together ? opened(body) : broken(body)])
   return together ? group(docs, shortLine) : docs
@@ -133,20 +133,20 @@ function broken(body: Doc): Doc {
   return typeof body === 'object' && 'kind' in body && body.kind === 'group' ? { ...body, breaks: true, most: 0 } : body
 }
 
-function stmtArmDoc(ink: Ink, arm: StmtArm): Doc {
-  const where = whereDoc(ink, arm)
-  return [where, ' => ', stop, arm.body.kind === 'block' ? blockDoc(ink, arm.body) : stmtDoc(ink, arm.body)]
+function stmtArmDoc(trivia: Trivia, arm: StmtArm): Doc {
+  const where = whereDoc(trivia, arm)
+  return [where, ' => ', stop, arm.body.kind === 'block' ? blockDoc(trivia, arm.body) : stmtDoc(trivia, arm.body)]
 }
 
-function placeDoc(ink: Ink, place: Place): Doc {
-  const name = identDoc(ink, place.name)
+function placeDoc(trivia: Trivia, place: Place): Doc {
+  const name = identDoc(trivia, place.name)
   const path = place.path.map(step =>
-    step.kind === 'field' ? ['.', identDoc(ink, step.name)] : ['[', exprDoc(ink, step.key), ']'],
+    step.kind === 'field' ? ['.', identDoc(trivia, step.name)] : ['[', exprDoc(trivia, step.key), ']'],
   )
   return [name, path]
 }
 
-export function timerDoc(ink: Ink, timer: TimerRef): Doc {
-  const name = identDoc(ink, timer.name)
-  return timer.args.length === 0 ? name : [name, argsDoc(ink, timer.args, timer.span.end)]
+export function timerDoc(trivia: Trivia, timer: TimerRef): Doc {
+  const name = identDoc(trivia, timer.name)
+  return timer.args.length === 0 ? name : [name, argsDoc(trivia, timer.args, timer.span.end)]
 }

@@ -3,7 +3,7 @@ import { type Doc, newline } from './format-doc.ts'
 import type { Comment, FileTree } from './tree.ts'
 
 /** A cursor over the trivia of a file (its comments and blank lines), which advances as the tree is printed in source order. */
-export interface Ink {
+export interface Trivia {
   /** Whether doc comments are printed. */
   readonly docs: boolean
   /** Consumes the comments before this offset. */
@@ -17,7 +17,7 @@ export interface Ink {
 }
 
 /** Omits comments, documentation and blank lines, for printing fragments. */
-export const plainInk: Ink = {
+export const noTrivia: Trivia = {
   docs: false,
   before: () => '',
   trailing: () => '',
@@ -25,7 +25,7 @@ export const plainInk: Ink = {
   isGap: () => false,
 }
 
-export function inkOf(tree: FileTree): Ink {
+export function triviaOf(tree: FileTree): Trivia {
   const gaps = new Set(tree.gaps)
   let at = 0
   const take = (start: number): Comment | undefined => {
@@ -61,7 +61,7 @@ interface Element {
   readonly doc?: readonly string[]
 }
 
-export interface Stacked<E> {
+export interface StackOptions<E> {
   readonly print: (element: E) => Doc
   /** The end offset of the list. Comments before it belong to the list. */
   readonly end: number
@@ -73,16 +73,16 @@ export interface Stacked<E> {
  * Each element on a line of its own, begun by a line break, with its documentation, and with the comments and (single)
  * blank lines that stood between them.
  */
-export function stack<E extends Element>(ink: Ink, elements: readonly E[], how: Stacked<E>): Doc {
+export function stack<E extends Element>(trivia: Trivia, elements: readonly E[], how: StackOptions<E>): Doc {
   const out: Doc[] = []
   const begin = (start: number, apart = false) => {
     const first = out.every(doc => doc === '')
-    out.push({ kind: 'newline', blank: !first && (apart || ink.isGap(start)), flat: first ? ' ' : '  ' })
+    out.push({ kind: 'newline', blank: !first && (apart || trivia.isGap(start)), flat: first ? ' ' : '  ' })
   }
   const comments = (until: number, apart: boolean): boolean => {
-    out.push(ink.trailing(until))
+    out.push(trivia.trailing(until))
     let some = false
-    for (let one = ink.next(until); one; one = ink.next(until)) {
+    for (let one = trivia.next(until); one; one = trivia.next(until)) {
       begin(one.span.start, apart && !some)
       out.push(commentDoc({ ...one, alone: true }))
       some = true
@@ -94,7 +94,7 @@ export function stack<E extends Element>(ink: Ink, elements: readonly E[], how: 
     const apart = last !== undefined && how.apart?.(last, element) === true
     const some = comments(element.span.start, apart)
     begin(element.span.start, apart && !some)
-    out.push(docLines(ink, element.doc ?? []), how.print(element))
+    out.push(docLines(trivia, element.doc ?? []), how.print(element))
     last = element
   }
   comments(how.end, false)
@@ -102,6 +102,6 @@ export function stack<E extends Element>(ink: Ink, elements: readonly E[], how: 
 }
 
 /** Prints the `///` lines of a declaration. */
-export function docLines(ink: Ink, doc: readonly string[]): Doc {
-  return ink.docs ? doc.map(text => [`/// ${text}`.trimEnd(), newline]) : ''
+export function docLines(trivia: Trivia, doc: readonly string[]): Doc {
+  return trivia.docs ? doc.map(text => [`/// ${text}`.trimEnd(), newline]) : ''
 }

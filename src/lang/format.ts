@@ -1,6 +1,6 @@
 import { type Doc, render } from './format-doc.ts'
 import { exprDoc } from './format-expr.ts'
-import { docLines, inkOf, plainInk, stack } from './format-trivia.ts'
+import { docLines, triviaOf, noTrivia, stack } from './format-trivia.ts'
 import { itemDoc, useDoc } from './format-item.ts'
 import { stmtDoc } from './format-stmt.ts'
 import type { Expr, FileTree, Item, Stmt } from './tree.ts'
@@ -10,12 +10,12 @@ import type { Expr, FileTree, Item, Stmt } from './tree.ts'
  * the same tree, and formatting is idempotent.
  */
 export function format(tree: FileTree): string {
-  const ink = inkOf(tree)
-  const head: Doc = tree.doc.length > 0 ? [docLines(ink, tree.doc), { kind: 'newline', blank: true, flat: ' ' }] : ''
+  const trivia = triviaOf(tree)
+  const head: Doc = tree.doc.length > 0 ? [docLines(trivia, tree.doc), { kind: 'newline', blank: true, flat: ' ' }] : ''
   const first = tree.items[0]?.span.start ?? tree.span.end
-  const uses = stack(ink, tree.uses, { print: use => useDoc(ink, use), end: 0 })
-  const between: Doc = tree.uses.length > 0 && first > 0 ? ink.trailing(first) : ''
-  const items = stack(ink, tree.items, { print: item => itemDoc(ink, item), end: Number.POSITIVE_INFINITY, apart })
+  const uses = stack(trivia, tree.uses, { print: use => useDoc(trivia, use), end: 0 })
+  const between: Doc = tree.uses.length > 0 && first > 0 ? trivia.trailing(first) : ''
+  const items = stack(trivia, tree.items, { print: item => itemDoc(trivia, item), end: Number.POSITIVE_INFINITY, apart })
   const gap: Doc = tree.uses.length > 0 && !isEmpty(items) ? { kind: 'newline', blank: true, flat: ' ' } : ''
   const text = render([head, uses, between, gap, items], 'lines')
   return text === '' ? '' : `${text}\n`
@@ -23,17 +23,17 @@ export function format(tree: FileTree): string {
 
 /** An expression on one line, with no more brackets than it needs. */
 export function formatExpr(expr: Expr): string {
-  return render(exprDoc(plainInk, expr), 'one line')
+  return render(exprDoc(noTrivia, expr), 'one line')
 }
 
 /** A statement on one line, blocks included. */
 export function formatStmt(stmt: Stmt): string {
-  return render(stmtDoc(plainInk, stmt), 'one line')
+  return render(stmtDoc(noTrivia, stmt), 'one line')
 }
 
 /** Prints a declaration on one line, without comments and documentation. */
 export function canonical(item: Item): string {
-  return render(itemDoc(plainInk, item), 'one line')
+  return render(itemDoc(noTrivia, item), 'one line')
 }
 
 const large: ReadonlySet<Item['kind']> = new Set<Item['kind']>(['machine', 'monitor', 'part', 'scenario', 'mutant'])

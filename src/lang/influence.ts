@@ -1,7 +1,7 @@
 import type { Value } from '../core/value.ts'
 import { partsOf, partsOfStmt, statementsIn } from './interpret/walk.ts'
 import type { Made } from './made.ts'
-import { Settled } from './constant-propagation.ts'
+import { ConstantPropagation } from './constant-propagation.ts'
 import type {
   TBlock,
   TExpr,
@@ -23,44 +23,44 @@ import type {
  */
 export class Influence {
   readonly #machine: TMachine
-  readonly #settled: Settled
+  readonly #constants: ConstantPropagation
   readonly #comes: (handler: THandler) => boolean
-  readonly #heard: (signal: string) => boolean
-  readonly #made: Made
+  readonly #isObserved: (signal: string) => boolean
+  readonly #variants: Made
   /** The fields in the cone. `#slots` holds the relevant locals of each body. */
   readonly #fields: Set<string>
   readonly #slots = new Map<unknown, Set<string>>()
   readonly #fns = new Set<TFn>()
   #routines = new Set<TRoutine>()
   #body: unknown
-  #grown = false
+  #changed = false
 
   /** `isObserved` selects the signals that have a consumer other than the log. `seen` lists the fields that properties read. */
   constructor(
     machine: TMachine,
     config: Readonly<Record<string, Value>>,
-    comes: (handler: THandler) => boolean,
-    heard: (signal: string) => boolean,
-    made: Made,
+    canOccur: (handler: THandler) => boolean,
+    isObserved: (signal: string) => boolean,
+    variants: Made,
     seen: readonly string[],
     program: TProgram,
   ) {
     this.#machine = machine
-    this.#settled = new Settled(config, { machine, comes, program })
-    this.#comes = comes
-    this.#heard = heard
-    this.#made = made
+    this.#constants = new ConstantPropagation(config, { machine, canOccur, program })
+    this.#comes = canOccur
+    this.#isObserved = isObserved
+    this.#variants = variants
     this.#fields = new Set(seen)
     // Iterate to a fixed point.
     do {
-      this.#grown = false
+      this.#changed = false
       this.#routines = new Set()
       for (const handler of machine.handlers)
-        if (comes(handler)) {
+        if (canOccur(handler)) {
           this.#body = handler
           this.#block(handler.body)
         }
-    } while (this.#grown)
+    } while (this.#changed)
   }
 
   /** The fields outside the cone of influence. */
@@ -104,14 +104,14 @@ export class Influence {
       }
       case 'emit': {
         const { signal } = stmt
-        if (signal.kind !== 'record' || this.#heard(signal.shape.name)) this.#read(signal)
-        else for (const field of signal.fields) if (!plain(field)) this.#read(field)
+        if (signal.kind !== 'record' || this.#isObserved(signal.shape.name)) this.#read(signal)
+        else for (const field of signal.fields) if (!cannotFail(field)) this.#read(field)
         return
       }
       case 'if': {
-        const settled = this.#settled.settled(stmt.condition)
-        if (settled === undefined) break
-        this.#block(settled ? stmt.then : (stmt.otherwise ?? []))
+        const truth = this.#constants.truthOf(stmt.condition)
+        if (truth === undefined) break
+        this.#block(truth ? stmt.then : (stmt.otherwise ?? []))
         return
       }
       case 'match':
@@ -136,15 +136,15 @@ export class Influence {
     subject: TExpr,
     arms: readonly A[],
   ): readonly A[] {
-    const left = this.#settled.arms(subject, arms)
-    return left.filter(({ pattern }) => pattern.kind !== 'case' || this.#made.has(pattern.shape, pattern.name))
+    const left = this.#constants.arms(subject, arms)
+    return left.filter(({ pattern }) => pattern.kind !== 'case' || this.#variants.has(pattern.shape, pattern.name))
   }
 
   #assigned(value: TValue, wanted: boolean): void {
     if (value.kind === 'routineCall') {
       for (const one of value.args) this.#read(one)
       this.#routine(value.routine)
-    } else if (wanted || !plain(value)) this.#read(value)
+    } else if (wanted || !cannotFail(value)) this.#read(value)
   }
 
   #routine(routine: TRoutine): void {
@@ -158,7 +158,7 @@ export class Influence {
 
   /** Adds the variables that an expression reads to the cone. */
   #read(expr: TExpr): void {
-    if (expr.kind === 'call' && this.#settled.value(expr) !== undefined) return
+    if (expr.kind === 'call' && this.#constants.value(expr) !== undefined) return
     switch (expr.kind) {
       case 'field':
         this.#add({ field: expr.name })
@@ -167,13 +167,13 @@ export class Influence {
         this.#add({ slot: expr.slot })
         return
       case 'if': {
-        const settled = this.#settled.settled(expr.condition)
-        if (settled === undefined) break
-        this.#read(settled ? expr.then : expr.otherwise)
+        const truth = this.#constants.truthOf(expr.condition)
+        if (truth === undefined) break
+        this.#read(truth ? expr.then : expr.otherwise)
         return
       }
       case 'binary': {
-        const left = this.#settled.settled(expr.left)
+        const left = this.#constants.truthOf(expr.left)
         if ((expr.op === 'and' && left === false) || (expr.op === 'or' && left === true)) return
         if (expr.op === 'implies' && left === false) return
         break
@@ -208,27 +208,27 @@ export class Influence {
     const name = 'field' in one ? one.field : one.slot
     if (known.has(name)) return
     known.add(name)
-    this.#grown = true
+    this.#changed = true
   }
 }
 
 /** Whether the analysis treats an expression as free of runtime errors. */
-function plain(expr: TExpr, calls: readonly TFn[] = []): boolean {
+function cannotFail(expr: TExpr, calls: readonly TFn[] = []): boolean {
   if (expr.kind === 'builtin' && expr.op !== 'size' && expr.op !== 'keys') return false
   if (expr.kind === 'call') {
     const { fn } = expr
-    if (calls.includes(fn) || !('expr' in fn.body) || !plain(fn.body.expr, [...calls, fn])) return false
+    if (calls.includes(fn) || !('expr' in fn.body) || !cannotFail(fn.body.expr, [...calls, fn])) return false
   }
-  if (expr.kind === 'binary' && !plainOps.has(expr.op)) return false
+  if (expr.kind === 'binary' && !totalOps.has(expr.op)) return false
   if (expr.kind === 'with' && expr.fields.some(({ value }) => value.type.kind === 'int')) return false
-  return plainKinds.has(expr.kind) && partsOf(expr).every(one => plain(one, calls))
+  return totalKinds.has(expr.kind) && partsOf(expr).every(one => cannotFail(one, calls))
 }
-const plainOps: ReadonlySet<TOp> = new Set<TOp>([
+const totalOps: ReadonlySet<TOp> = new Set<TOp>([
   ...(['and', 'or', 'implies', 'eq', 'ne', 'lt', 'le', 'gt', 'ge', 'subset', 'meets', 'orElse'] as const),
   ...(['inSet', 'inList', 'inMap', 'notInSet', 'notInList', 'notInMap'] as const),
   ...(['union', 'without', 'intersect', 'concat', 'mapPlus', 'mapWithout', 'mapKeep'] as const),
 ])
-const plainKinds: ReadonlySet<TExpr['kind']> = new Set<TExpr['kind']>([
+const totalKinds: ReadonlySet<TExpr['kind']> = new Set<TExpr['kind']>([
   ...([
     'literal',
     'local',

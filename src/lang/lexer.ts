@@ -1,8 +1,8 @@
 import moo from 'moo'
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
-import { habitOfSign } from './hints/syntax.ts'
+import { characterHint } from './hints/syntax.ts'
 import { readNumber, readText } from './literals.ts'
-import { docAbove, docLine, docOfFile, type Lexed, type Remark, remarkOf } from './comments.ts'
+import { docAbove, docLine, docOfFile, type Lexed, type LexedComment, lexedComment } from './comments.ts'
 import type { Token, TokenType } from './token.ts'
 
 /** The reserved words. Other keywords (`state`, `from`, `timer` …) are contextual and may be used as names. */
@@ -30,9 +30,9 @@ const rules = moo.compile({
 })
 
 /** The limit on reported invalid characters. */
-const mostBadCharacters = 20
+const maxBadCharacters = 20
 /** The limit on nested brackets, which protects recursive traversals from stack overflow. */
-const deepestNesting = 200
+const maxNesting = 200
 
 /** Splits a text into tokens and comments. Never throws; lexical errors are returned as diagnostics. */
 export function lex(text: string, file: string): Lexed {
@@ -40,10 +40,10 @@ export function lex(text: string, file: string): Lexed {
   const report = (code: string, span: Span, message: string, hint?: string) =>
     diagnostics.push({ severity: 'error', code, message, file, span, ...(hint === undefined ? {} : { hint }) })
   const tokens: Token[] = []
-  const remarks: Remark[] = []
-  const docs = new Map<number, readonly Remark[]>()
-  let headDoc: readonly Remark[] = []
-  let above: Remark[] = []
+  const allComments: LexedComment[] = []
+  const docs = new Map<number, readonly LexedComment[]>()
+  let headDoc: readonly LexedComment[] = []
+  let above: LexedComment[] = []
   let afterBlank = false
   let lastLine = 0
   let bad = 0
@@ -52,21 +52,21 @@ export function lex(text: string, file: string): Lexed {
   for (const raw of rules) {
     const span: Span = { start: raw.offset, end: raw.offset + raw.text.length, line: raw.line, column: raw.col }
     if (raw.type === 'space') {
-      afterBlank = raw.lineBreaks > 1 && tokens.length + remarks.length > 0
+      afterBlank = raw.lineBreaks > 1 && tokens.length + allComments.length > 0
       continue
     }
     if (raw.type === 'comment') {
-      above.push(remarkOf(raw.text, span, { alone: raw.line > lastLine, afterBlank }))
-      remarks.push(above.at(-1) as Remark)
+      above.push(lexedComment(raw.text, span, { alone: raw.line > lastLine, afterBlank }))
+      allComments.push(above.at(-1) as LexedComment)
     } else {
       if (tokens.length === 0) headDoc = docOfFile(above, { word: raw.text, afterBlank })
-      const doc = docAbove(above).filter(remark => !headDoc.includes(remark))
+      const doc = docAbove(above).filter(entry => !headDoc.includes(entry))
       if (doc.length > 0) docs.set(tokens.length, doc)
       const made = classify(raw.type as string, raw.text, (code, message, hint) => report(code, span, message, hint))
-      const goesOn = tokens.at(-1)?.type === 'bad' && tokens.at(-1)?.span.end === span.start
+      const continuesBadToken = tokens.at(-1)?.type === 'bad' && tokens.at(-1)?.span.end === span.start
       const repeats = made.type === 'bad' && isReported(diagnostics.at(-1), span, text)
-      if (made.type === 'bad' && !goesOn && !repeats && bad++ < mostBadCharacters)
-        report('MU003', span, ...badCharacter(raw.text, habitOfSign(text, span.start)))
+      if (made.type === 'bad' && !continuesBadToken && !repeats && bad++ < maxBadCharacters)
+        report('MU003', span, ...badCharacter(raw.text, characterHint(text, span.start)))
       tokens.push({ ...made, span, doc: doc.map(docLine), afterBlank })
       above = []
     }
@@ -79,10 +79,10 @@ export function lex(text: string, file: string): Lexed {
     report(
       'MU009',
       deep.span,
-      `more than ${deepestNesting} brackets are open here`,
+      `more than ${maxNesting} brackets are open here`,
       'extract a part into a `const` or `fn`',
     )
-  return { tokens, remarks, headDoc, docs, diagnostics }
+  return { tokens, allComments, headDoc, docs, diagnostics }
 }
 
 /** Whether an invalid character follows a reported single quote or `#` on its line, and so belongs to the same error. */
@@ -97,15 +97,15 @@ function tooDeep(tokens: readonly Token[]): Token | undefined {
     if (token.type !== 'op') continue
     if (/^[([{]$/.test(token.text)) depth++
     else if (/^[)\]}]$/.test(token.text)) depth--
-    if (depth > deepestNesting) return token
+    if (depth > maxNesting) return token
   }
   return undefined
 }
 
-type Complain = (code: string, message: string, hint?: string) => void
+type Report = (code: string, message: string, hint?: string) => void
 
 /** Gives a raw token its type and value; a malformed one keeps a usable value, so that the parser can go on. */
-function classify(type: string, text: string, complain: Complain): Pick<Token, 'type' | 'text' | 'value'> {
+function classify(type: string, text: string, report: Report): Pick<Token, 'type' | 'text' | 'value'> {
   switch (type) {
     case 'name':
     case 'Name': {
@@ -114,17 +114,17 @@ function classify(type: string, text: string, complain: Complain): Pick<Token, '
           /(?<=.)_+([A-Za-z0-9]?)/g,
           (_, next: string) => next.toUpperCase(),
         )
-        complain('MU010', `names must not contain an underscore: ${text}`, `write \`${better}\``)
+        report('MU010', `names must not contain an underscore: ${text}`, `write \`${better}\``)
       }
       return { type: reserved.has(text) ? 'word' : type, text, value: text }
     }
     case 'number':
-      return { ...readNumber(text, complain), text }
+      return { ...readNumber(text, report), text }
     case 'text':
-      return { type, text, value: readText(text, complain) }
+      return { type, text, value: readText(text, report) }
     case 'code': {
       const closed = text.length > 1 && text.endsWith('`')
-      if (!closed) complain('MU011', 'this code has no closing backquote')
+      if (!closed) report('MU011', 'this code has no closing backquote')
       return { type, text, value: closed ? text.slice(1, -1) : text.slice(1) }
     }
     default:
@@ -133,7 +133,7 @@ function classify(type: string, text: string, complain: Complain): Pick<Token, '
 }
 
 /** Hints for characters that other languages use. */
-const habits: Readonly<Record<string, string>> = {
+const characterHints: Readonly<Record<string, string>> = {
   ';': 'statements need no separator',
   '!': 'write `not`, or `!=`',
   "'": 'strings use double quotes',
@@ -141,12 +141,12 @@ const habits: Readonly<Record<string, string>> = {
   '\\': 'there are no anonymous functions; comprehensions and quantifiers take their place',
 }
 
-function badCharacter(text: string, habit: string | undefined): [string, string?] {
+function badCharacter(text: string, idiomHint: string | undefined): [string, string?] {
   const point = text.codePointAt(0) as number
   const name = `U+${point.toString(16).toUpperCase().padStart(4, '0')}`
   const shown = /[\p{L}\p{N}\p{P}\p{S}]/u.test(text) ? `\`${text}\`` : name
   const hint =
-    habit ?? habits[text] ?? (point > 126 ? 'non-ASCII letters are allowed only in strings and comments' : undefined)
+    idiomHint ?? characterHints[text] ?? (point > 126 ? 'non-ASCII letters are allowed only in strings and comments' : undefined)
   const message = `invalid character ${shown}`
   return hint === undefined ? [message] : [message, hint]
 }

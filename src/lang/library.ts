@@ -58,9 +58,9 @@ function resolved(file: SourceTree, modules: ReadonlyMap<string, SourceTree>): S
     )
     for (const name of use.names) {
       // An alias applies only where the name is missing, so the specs of earlier releases keep their meaning.
-      const alias = offers(named, name.text) ? undefined : aliasedUse(named?.module ?? use.module.text, name.text)
+      const alias = provides(named, name.text) ? undefined : aliasedUse(named?.module ?? use.module.text, name.text)
       const target = alias && (modules.get(alias.module) ?? find(alias.module))
-      const applies = alias && target && offers(target, alias.name)
+      const applies = alias && target && provides(target, alias.name)
       const module = (applies ? target : home)?.module ?? use.module.text
       const now = applies && alias.name !== name.text ? { ...name, text: alias.name, source: name.text } : name
       byModule.set(module, [...(byModule.get(module) ?? []), now])
@@ -71,7 +71,7 @@ function resolved(file: SourceTree, modules: ReadonlyMap<string, SourceTree>): S
 }
 
 /** Whether a module declares or re-exports a name. */
-function offers(file: SourceTree | undefined, name: string): boolean {
+function provides(file: SourceTree | undefined, name: string): boolean {
   const { items = [], uses = [] } = file?.tree ?? {}
   return (
     items.some(item => 'name' in item && (item.name.text === name || item.name.serialised === name)) ||

@@ -1,4 +1,4 @@
-type Complain = (code: string, message: string, hint?: string) => void
+type Report = (code: string, message: string, hint?: string) => void
 
 export interface NumberToken {
   readonly type: 'number' | 'float' | 'duration'
@@ -12,12 +12,12 @@ const fraction = new RegExp(`^${digits}\\.[0-9]+$`)
 const duration = new RegExp(`^(${digits})(ms|s|min|h)$`)
 
 /** Reads `1_000`, `0.5` or `250ms`. A malformed number is reported and counts as 0. */
-export function readNumber(text: string, complain: Complain): NumberToken {
+export function readNumber(text: string, report: Report): NumberToken {
   const plain = text.replaceAll('_', '')
-  if (whole.test(text)) return { type: 'number', value: exact(Number(plain), text, complain) }
+  if (whole.test(text)) return { type: 'number', value: exact(Number(plain), text, report) }
   if (fraction.test(text)) {
     if (text.length > 40) {
-      complain('MU007', 'too many digits for a float32')
+      report('MU007', 'too many digits for a float32')
       return { type: 'float', value: 0 }
     }
     return { type: 'float', value: Number(plain) }
@@ -25,16 +25,16 @@ export function readNumber(text: string, complain: Complain): NumberToken {
   const parts = duration.exec(text)
   if (parts) {
     const ms = Number((parts[1] as string).replaceAll('_', '')) * (msOf[parts[2] as string] as number)
-    return { type: 'duration', value: exact(ms, text, complain) }
+    return { type: 'duration', value: exact(ms, text, report) }
   }
-  complain('MU006', `${short(text)} is not a number`, numberHint(text))
+  report('MU006', `${short(text)} is not a number`, numberHint(text))
   return { type: /[a-z]/.test(text) ? 'duration' : 'number', value: 0 }
 }
 
 /** ±2^53 is where JavaScript's numbers, and with them the language's, stop being exact. */
-function exact(value: number, text: string, complain: Complain): number {
+function exact(value: number, text: string, report: Report): number {
   if (Number.isSafeInteger(value)) return value
-  complain('MU007', `${short(text)} is too large: numbers and milliseconds stay below 2^53`)
+  report('MU007', `${short(text)} is too large: numbers and milliseconds stay below 2^53`)
   return 0
 }
 
@@ -52,21 +52,21 @@ function short(text: string): string {
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '"': '"', '\\': '\\' }
 
 /** Decodes a string literal. An unknown escape is reported and omitted. */
-export function readText(text: string, complain: Complain): string {
+export function readText(text: string, report: Report): string {
   const closed = /^"(?:\\.|[^"\\])*"$/s.test(text)
-  if (!closed) complain('MU004', 'this string has no closing quote on its line')
+  if (!closed) report('MU004', 'this string has no closing quote on its line')
   const inside = text.slice(1, closed ? -1 : undefined)
-  if (/\p{Cs}/u.test(inside)) complain('MU005', 'this string contains a lone surrogate')
+  if (/\p{Cs}/u.test(inside)) report('MU005', 'this string contains a lone surrogate')
   return inside.replace(/\\(?:u\{([0-9A-Fa-f]{1,6})\}|([\s\S]?))/g, (whole, point: string | undefined, letter = '') => {
     if (point === undefined) {
       const known = escapes[letter]
       if (known === undefined && closed)
-        complain('MU005', `${whole} is not a valid escape`, 'valid escapes are \\" \\\\ \\n \\t \\r and \\u{…}')
+        report('MU005', `${whole} is not a valid escape`, 'valid escapes are \\" \\\\ \\n \\t \\r and \\u{…}')
       return known ?? ''
     }
     const code = Number.parseInt(point, 16)
     if (code <= 0x10ffff && !(code >= 0xd800 && code <= 0xdfff)) return String.fromCodePoint(code)
-    complain('MU005', `${whole} is not a valid character`)
+    report('MU005', `${whole} is not a valid character`)
     return ''
   })
 }

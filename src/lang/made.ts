@@ -11,10 +11,10 @@ export class Made {
   readonly #cases = new Set<string>()
   readonly #seen = new Set<unknown>()
 
-  constructor(machines: readonly TMachine[], comes: (handler: THandler) => boolean, given: readonly Value[]) {
+  constructor(machines: readonly TMachine[], canOccur: (handler: THandler) => boolean, given: readonly Value[]) {
     for (const machine of machines) {
       for (const field of machine.state) this.#expr(field.initial)
-      for (const handler of machine.handlers) if (comes(handler)) this.#block(handler.body)
+      for (const handler of machine.handlers) if (canOccur(handler)) this.#block(handler.body)
     }
     for (const one of given) this.#value(one)
   }

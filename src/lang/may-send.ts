@@ -20,26 +20,26 @@ export function maySend(
   for (const at of reached)
     for (const handler of machine.handlers) {
       if (handler.input === 'start' || (at !== undefined && !handler.phases.includes(at))) continue
-      for (const stmt of allIn(handler.body, new Set())) {
+      for (const stmt of reachableStatements(handler.body, new Set())) {
         if (stmt.kind === 'become') reached.add(stmt.phase)
-        if (stmt.kind === 'send') note(found, stmt.message, nodesOf(stmt.to, config))
+        if (stmt.kind === 'send') addReceivers(found, stmt.message, nodesOf(stmt.to, config))
       }
     }
   return found
 }
 
 /** Every statement of a body, and of the routines that it calls. */
-function* allIn(body: TBlock, seen: Set<TRoutine>): Generator<TStmt> {
+function* reachableStatements(body: TBlock, seen: Set<TRoutine>): Generator<TStmt> {
   for (const stmt of statementsIn(body)) {
     yield stmt
     const routine = routineCalledBy(stmt)
     if (!routine || seen.has(routine)) continue
     seen.add(routine)
-    yield* allIn(routine.body, seen)
+    yield* reachableStatements(routine.body, seen)
   }
 }
 
-function note(found: Map<string, Set<NodeId> | 'any'>, message: TExpr, to: ReadonlySet<NodeId> | undefined): void {
+function addReceivers(found: Map<string, Set<NodeId> | 'any'>, message: TExpr, to: ReadonlySet<NodeId> | undefined): void {
   const kinds = message.kind === 'record' ? [message.shape.name] : ['*']
   for (const kind of kinds) {
     const known = found.get(kind)

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { cutsFor, type Misfit, withCuts } from './mutate.ts'
+import { cutsFor, type FailedChange, withCuts } from './mutate.ts'
 
 function applyChanges(
   text: string,
   machine: { readonly start: number; readonly end: number },
   changes: readonly { readonly from: string; readonly to: string }[],
-): { readonly text: string } | { readonly misfits: readonly Misfit[] } {
+): { readonly text: string } | { readonly misfits: readonly FailedChange[] } {
   const made = cutsFor([{ file: '', text, span: machine }], changes)
   return 'misfits' in made ? made : { text: withCuts(text, made.cuts) }
 }

@@ -75,7 +75,7 @@ function namesIn(file: SpecFile): [name: string, module: string][] {
 }
 
 /** A change that cannot be applied, because its tokens do not occur exactly once or overlap another change. */
-export interface Misfit {
+export interface FailedChange {
   readonly index: number
   /** How often its tokens occur; 1 when it overlaps an earlier change. */
   readonly count: number
@@ -102,13 +102,13 @@ interface Cut {
 export function cutsFor(
   regions: readonly Region[],
   changes: readonly { readonly from: string; readonly to: string }[],
-): { readonly cuts: readonly Cut[] } | { readonly misfits: readonly Misfit[] } {
+): { readonly cuts: readonly Cut[] } | { readonly misfits: readonly FailedChange[] } {
   const lexed = regions.map(({ file, text, span: { start, end } }) => ({
     file,
     tokens: lex(text, '').tokens.filter(({ span }) => span.start >= start && span.end <= end),
   }))
   const cuts: Cut[] = []
-  const misfits: Misfit[] = []
+  const misfits: FailedChange[] = []
   for (const [index, change] of changes.entries()) {
     const wanted = lex(change.from, '').tokens
     const places = lexed.flatMap(({ file, tokens }) =>

@@ -15,7 +15,7 @@ export interface Chosen {
 }
 
 /** The choice by id that a statement makes, if it does nothing else. */
-export function chosenBy({ name, file }: TMachine, stmt: TStmt): Chosen | undefined {
+export function choiceById({ name, file }: TMachine, stmt: TStmt): Chosen | undefined {
   if (stmt.kind !== 'assign' || !('field' in stmt.target) || stmt.path.length > 0) return undefined
   const { value } = stmt
   const chosen = value.kind === 'some' ? value.of : value
@@ -32,25 +32,25 @@ export function chosenBy({ name, file }: TMachine, stmt: TStmt): Chosen | undefi
 export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
   const chosen = all.filter(one => one.machine === machine.name)
   const fields = new Set(chosen.map(one => one.field))
-  const isOne = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
+  const isChosenField = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
   const found: Telling[] = []
-  const tell = ({ span }: { readonly span: Span }) =>
+  const report = ({ span }: { readonly span: Span }) =>
     found.push({ file: span.file ?? machine.file, span, what: 'passes on a node that was chosen by its id' })
-  const look = (exprs: Iterable<TExpr>) => {
-    for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isOne(part)) tell(part)
+  const checkOperands = (exprs: Iterable<TExpr>) => {
+    for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isChosenField(part)) report(part)
   }
   for (const { body } of [...machine.handlers, ...machine.routines]) {
-    look(expressionsIn(body))
-    for (const stmt of statementsIn(body)) for (const expr of partsOfStmt(stmt).exprs) if (isOne(expr)) tell(expr)
+    checkOperands(expressionsIn(body))
+    for (const stmt of statementsIn(body)) for (const expr of partsOfStmt(stmt).exprs) if (isChosenField(expr)) report(expr)
   }
   for (const fn of machine.fns) {
-    look(expressionsOf(fn))
-    if ('expr' in fn.body && isOne(fn.body.expr)) tell(fn.body.expr)
+    checkOperands(expressionsOf(fn))
+    if ('expr' in fn.body && isChosenField(fn.body.expr)) report(fn.body.expr)
     if ('block' in fn.body)
       for (const stmt of statementsIn(fn.body.block))
-        for (const expr of partsOfStmt(stmt).exprs) if (isOne(expr)) tell(expr)
+        for (const expr of partsOfStmt(stmt).exprs) if (isChosenField(expr)) report(expr)
   }
-  for (const { of } of chosen) for (const expr of reached(of)) if (isOne(expr)) tell(expr)
+  for (const { of } of chosen) for (const expr of reached(of)) if (isChosenField(expr)) report(expr)
   return found
 }
 
@@ -58,14 +58,14 @@ export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
 function reached(expr: TExpr): TExpr[] {
   const seen = new Set<TFn>()
   const all: TExpr[] = []
-  const go = (exprs: Iterable<TExpr>) => {
+  const visit = (exprs: Iterable<TExpr>) => {
     for (const one of exprs) {
       all.push(one)
       if (one.kind !== 'call' || seen.has(one.fn)) continue
       seen.add(one.fn)
-      go(expressionsOf(one.fn))
+      visit(expressionsOf(one.fn))
     }
   }
-  go(within(expr))
+  visit(within(expr))
   return all
 }

@@ -10,7 +10,7 @@ type Written = ReadonlySet<string>
  */
 export function overwrittenBy(machine: TMachine, { body }: THandler): ReadonlySet<string> {
   const liveness = new Liveness()
-  const written = liveness.handled(body)
+  const written = liveness.assignedBy(body)
   return new Set(machine.state.map(one => one.name).filter(name => written.has(name) && !liveness.read.has(name)))
 }
 
@@ -18,17 +18,17 @@ class Liveness {
   /** The fields that may be read before they are assigned. */
   readonly read = new Set<string>()
   readonly #fns = new Map<TFn, ReadonlySet<string>>()
-  readonly #within = new Set<TRoutine>()
+  readonly #callStack = new Set<TRoutine>()
   /** The assigned fields at each early exit of the current body. */
-  #ends: Written[] = []
+  #exits: Written[] = []
 
   /** The fields that are assigned on every path through a body. */
-  handled(body: TBlock): Written {
-    const outer = this.#ends
-    this.#ends = []
+  assignedBy(body: TBlock): Written {
+    const outer = this.#exits
+    this.#exits = []
     const last = this.#block(body, new Set())
-    const all = inAll([last, ...this.#ends])
-    this.#ends = outer
+    const all = intersection([last, ...this.#exits])
+    this.#exits = outer
     return all
   }
 
@@ -51,21 +51,21 @@ class Liveness {
         return this.#value(stmt.call, before)
       case 'return': {
         const after = stmt.value ? this.#value(stmt.value, before) : before
-        this.#ends.push(after)
+        this.#exits.push(after)
         return after
       }
       case 'become':
         // A change of phase resets that phase's fields, so no field counts as assigned.
-        this.#ends.push(new Set())
+        this.#exits.push(new Set())
         return before
       default: {
         const { exprs, blocks } = partsOfStmt(stmt)
         for (const one of exprs) this.#reads(one, before)
-        if (stmt.kind === 'when') this.#ends.push(before)
-        const ways = blocks.map(block => this.#block(block, before))
+        if (stmt.kind === 'when') this.#exits.push(before)
+        const branches = blocks.map(block => this.#block(block, before))
         // A loop may run zero times, and an `if` without `else` may be skipped.
-        const isWhole = stmt.kind === 'match' || (stmt.kind === 'if' && stmt.otherwise !== undefined)
-        return isWhole ? inAll(ways) : before
+        const isExhaustive = stmt.kind === 'match' || (stmt.kind === 'if' && stmt.otherwise !== undefined)
+        return isExhaustive ? intersection(branches) : before
       }
     }
   }
@@ -77,14 +77,14 @@ class Liveness {
     }
     for (const one of value.args) this.#reads(one, before)
     const { routine } = value
-    if (this.#within.has(routine)) return before
-    this.#within.add(routine)
-    const outer = this.#ends
-    this.#ends = []
+    if (this.#callStack.has(routine)) return before
+    this.#callStack.add(routine)
+    const outer = this.#exits
+    this.#exits = []
     const last = this.#block(routine.body, before)
-    const after = inAll([last, ...this.#ends])
-    this.#ends = outer
-    this.#within.delete(routine)
+    const after = intersection([last, ...this.#exits])
+    this.#exits = outer
+    this.#callStack.delete(routine)
     return new Set([...before, ...after])
   }
 
@@ -113,7 +113,7 @@ class Liveness {
   }
 }
 
-function inAll(ways: readonly Written[]): Written {
-  const [first = new Set<string>(), ...others] = ways
+function intersection(branches: readonly Written[]): Written {
+  const [first = new Set<string>(), ...others] = branches
   return new Set([...first].filter(name => others.every(one => one.has(name))))
 }

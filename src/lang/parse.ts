@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 import { earley, type Outcome, type Start } from './earley.ts'
 import { lex } from './lexer.ts'
-import { docLine, placeRemarks } from './comments.ts'
+import { docLine, attachComments } from './comments.ts'
 import { itemStarts, lateUse, nextItem, syntaxError } from './syntax-error.ts'
 import type { Token } from './token.ts'
 import type { Expr, FileTree, Item, Use } from './tree.ts'
@@ -16,9 +16,9 @@ export interface Parsed {
 }
 
 /** Deeper trees would overflow the stack in recursive traversals. */
-const deepestTree = 400
+const maxTreeDepth = 400
 /** Parsing stops after this many errors. */
-const mostErrors = 50
+const maxErrors = 50
 
 /**
  * Parses one file, and never throws on invalid input. After an error it resumes at the next declaration that begins a line, so that one
@@ -26,11 +26,11 @@ const mostErrors = 50
  */
 export function parse(text: string, file: string): Parsed {
   const lexed = lex(text, file)
-  const mistakes: Mistakes = { start: 'file', file, tokens: lexed.tokens, found: [...lexed.diagnostics] }
-  const { uses, items } = readItems(mistakes)
-  if (mistakes.found.length > 0) return { tree: undefined, diagnostics: sorted(mistakes) }
+  const state: ParseState = { start: 'file', file, tokens: lexed.tokens, found: [...lexed.diagnostics] }
+  const { uses, items } = readItems(state)
+  if (state.found.length > 0) return { tree: undefined, diagnostics: sorted(state) }
   const span = { start: 0, end: text.length, line: 1, column: 1 }
-  const { comments, gaps } = placeRemarks(lexed, documentedStarts(items))
+  const { comments, gaps } = attachComments(lexed, documentedStarts(items))
   const tree: FileTree = { kind: 'file', doc: lexed.headDoc.map(docLine), uses, items, comments, gaps, span }
   return { tree, diagnostics: [] }
 }
@@ -41,40 +41,40 @@ export function parseExpr(
   file = 'expression',
 ): { readonly expr: Expr | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const { tokens, diagnostics } = lex(text, file)
-  const mistakes: Mistakes = { start: 'expr', file, tokens, found: [...diagnostics] }
-  const outcome = isTooDeep(mistakes) ? undefined : earley('expr', tokens, { from: 0, to: tokens.length })
-  if (outcome) complain(mistakes, outcome, 0)
-  const expr = outcome?.kind === 'parsed' && mistakes.found.length === 0 ? (outcome.tree as Expr) : undefined
-  return { expr, diagnostics: sorted(mistakes) }
+  const state: ParseState = { start: 'expr', file, tokens, found: [...diagnostics] }
+  const outcome = isTooDeep(state) ? undefined : earley('expr', tokens, { from: 0, to: tokens.length })
+  if (outcome) reportOutcome(state, outcome, 0)
+  const expr = outcome?.kind === 'parsed' && state.found.length === 0 ? (outcome.tree as Expr) : undefined
+  return { expr, diagnostics: sorted(state) }
 }
 
-interface Mistakes {
+interface ParseState {
   readonly start: Start
   readonly file: string
   readonly tokens: readonly Token[]
   readonly found: Diagnostic[]
 }
 
-function sorted(mistakes: Mistakes): Diagnostic[] {
-  return mistakes.found.sort((a, b) => a.span.start - b.span.start)
+function sorted(state: ParseState): Diagnostic[] {
+  return state.found.sort((a, b) => a.span.start - b.span.start)
 }
 
-function isTooDeep(mistakes: Mistakes): boolean {
-  return mistakes.found.some(one => one.code === 'MU009')
+function isTooDeep(state: ParseState): boolean {
+  return state.found.some(one => one.code === 'MU009')
 }
 
 /**
  * Parses each declaration that begins a line separately. This is faster than one Earley parse of the file, which retains all its states.
  * Since the grammar is unambiguous, the resulting tree is the same.
  */
-function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
-  const { tokens, found, file } = mistakes
+function readItems(state: ParseState): Pick<FileTree, 'uses' | 'items'> {
+  const { tokens, found, file } = state
   const uses: Use[] = []
   const items: Item[] = []
   const cuts = itemStarts(tokens)
   for (
     let from: number | undefined = 0;
-    from !== undefined && from < tokens.length && !isTooDeep(mistakes) && found.length < mostErrors;
+    from !== undefined && from < tokens.length && !isTooDeep(state) && found.length < maxErrors;
   ) {
     const start = from
     let to: number = cuts.find(cut => cut > start) ?? tokens.length
@@ -84,7 +84,7 @@ function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
       to = tokens.length
       outcome = earley('file', tokens, { from, to })
     }
-    complain(mistakes, outcome, from)
+    reportOutcome(state, outcome, from)
     if (outcome.kind === 'parsed') {
       const part = outcome.tree as Pick<FileTree, 'uses' | 'items'>
       if (items.length > 0) for (const use of part.uses) found.push(lateUse(file, use.span))
@@ -96,7 +96,7 @@ function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
   return { uses, items }
 }
 
-function complain({ start, file, tokens, found }: Mistakes, outcome: Outcome, from: number): void {
+function reportOutcome({ start, file, tokens, found }: ParseState, outcome: Outcome, from: number): void {
   if (outcome.kind === 'parsed') {
     const span = deepNode(outcome.tree)
     if (span) found.push({ ...nestedTooDeeply, file, span })
@@ -142,7 +142,7 @@ function deepNode(tree: unknown): Diagnostic['span'] | undefined {
   for (let next = waiting.pop(); next; next = waiting.pop()) {
     const { part, depth } = next
     const span = (part as { span?: Diagnostic['span'] }).span
-    if (depth > deepestTree && span) return span
+    if (depth > maxTreeDepth && span) return span
     for (const [name, one] of Object.entries(part)) {
       if (name === 'span' || typeof one !== 'object' || one === null) continue
       waiting.push({ part: one, depth: Array.isArray(one) ? depth : depth + 1 })

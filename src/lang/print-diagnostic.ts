@@ -17,7 +17,7 @@ export function printDiagnostics(
   const [bold, dim, red, yellow] = [paint(1), paint(2), paint(31), paint(33)]
   const lines: string[] = []
   const readers = new Map([...sources].map(([file, text]) => [file, lineReader(text)]))
-  for (const { severity, code, message, file, span, hint } of [...diagnostics].sort(byPlace)) {
+  for (const { severity, code, message, file, span, hint } of [...diagnostics].sort(byPosition)) {
     const mark = severity === 'error' ? red : yellow
     lines.push(`${bold(`${clean(file)}:${span.line}:${span.column}:`)} ${mark(severity)} ${code}: ${clean(message)}`)
     const line = readers.get(file)?.(span.line)
@@ -44,18 +44,18 @@ function lineReader(text: string): (line: number) => string | undefined {
   }
 }
 
-function byPlace(a: Diagnostic, b: Diagnostic): number {
+function byPosition(a: Diagnostic, b: Diagnostic): number {
   if (a.file !== b.file) return a.file < b.file ? -1 : 1
   return a.span.start - b.span.start || (a.code < b.code ? -1 : a.code > b.code ? 1 : 0)
 }
 
-const widest = 100
+const maxWidth = 100
 const before = 40
 
 /** A source line, or a window of a long one, and the carets that underline the span. */
 function excerpt(line: string, at: number, length: number): { readonly text: string; readonly carets: string } {
-  const from = wholeCharacter(line, Math.max(0, Math.min(at - before, line.length - widest)))
-  const to = wholeCharacter(line, from + widest)
+  const from = wholeCharacter(line, Math.max(0, Math.min(at - before, line.length - maxWidth)))
+  const to = wholeCharacter(line, from + maxWidth)
   const place = line.slice(at, Math.min(Math.max(at, to), at + Math.max(1, length)))
   const carets = '^'.repeat(Math.max(1, columnsOf(clean(place))))
   return { text: clean(line.slice(from, to)), carets: ' '.repeat(columnsOf(clean(line.slice(from, at)))) + carets }

@@ -1,17 +1,17 @@
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { type Column, expectedIn, wants, wantsName } from './expected.ts'
 import { foreignFunction } from './hints/names.ts'
-import { type Attempt, missingComma, misspelt, slipped } from './hints/repairs.ts'
-import { habitAt } from './hints/syntax.ts'
+import { type Attempt, missingComma, misspelt, commaOrCaseHint } from './hints/repairs.ts'
+import { idiomHintAt } from './hints/syntax.ts'
 import type { Token } from './token.ts'
 
-interface Stuck extends Attempt {
+interface ParseFailure extends Attempt {
   readonly column: Column
   readonly file: string
 }
 
 /** Reports the expected tokens at a syntax error, with a hint if a common mistake explains it. */
-export function syntaxError(stuck: Stuck): Diagnostic {
+export function syntaxError(stuck: ParseFailure): Diagnostic {
   const { tokens, at, column, rules, file } = stuck
   const token = tokens[at]
   const expected = `expected ${expectedIn(column, rules)}`
@@ -30,7 +30,7 @@ export function syntaxError(stuck: Stuck): Diagnostic {
     return lateUse(file, token.span)
   }
   const hint =
-    methodHint(stuck) ?? misspelt(stuck) ?? (token.type === 'op' ? undefined : missingComma(stuck)) ?? habitHint(stuck)
+    methodHint(stuck) ?? misspelt(stuck) ?? (token.type === 'op' ? undefined : missingComma(stuck)) ?? idiomHint(stuck)
   const asName = token.type === 'word' && wantsName(column) && /^(:|=|:=|,|\))$/.test(tokens[at + 1]?.text ?? '')
   if (hint && !asName) return { ...error, code: 'MU001', message: `${expected}, found ${shown}`, hint }
   const meant = expressionWords.has(token.text) || (statementWords.has(token.text) && startsLine(tokens, at))
@@ -55,7 +55,7 @@ const statementWords: ReadonlySet<string> = new Set(
 
 const expressionWords: ReadonlySet<string> = new Set(['if', 'forall', 'exists', 'no', 'not', 'match', 'true', 'false'])
 
-function hintFor(token: Token, stuck: Stuck): { readonly hint?: string } {
+function hintFor(token: Token, stuck: ParseFailure): { readonly hint?: string } {
   const { column, tokens, at } = stuck
   if (/^==?$/.test(token.text) && wants(column, ':=')) return { hint: '`:=` assigns a variable, `==` compares' }
   if (token.text === '=' && wants(column, '==')) return { hint: '`==` compares' }
@@ -65,14 +65,14 @@ function hintFor(token: Token, stuck: Stuck): { readonly hint?: string } {
   if ((quantifiers.has(token.text) || token.text === 'if') && wants(column, '('))
     return { hint: 'put parentheses around it' }
   if (isItemStart(tokens, at)) return unclosed(stuck)
-  const hint = slipped(stuck) ?? missingComma(stuck)
+  const hint = commaOrCaseHint(stuck) ?? missingComma(stuck)
   if (hint) return { hint }
   const outer = startsLine(tokens, at - 1) && /^(on|routine|fn|machine|stack|model)$/.test(tokens[at - 1]?.text ?? '')
   return outer && wants(column, ':=') ? unclosed(stuck) : {}
 }
 
 /** `xs.push(x)`, `xs.forall(…)`. */
-function methodHint({ tokens, at }: Stuck): string | undefined {
+function methodHint({ tokens, at }: ParseFailure): string | undefined {
   const open = tokens[at]?.text === '(' ? at : at + 1
   if (tokens[open]?.text !== '(' || tokens[open - 2]?.text !== '.') return undefined
   const name = tokens[open - 1]?.text ?? ''
@@ -83,7 +83,7 @@ function methodHint({ tokens, at }: Stuck): string | undefined {
 }
 
 /** A hint for an idiom of another language. An omission at the end of a line is detected at the first token of the next. */
-function habitHint({ tokens, at, column }: Stuck): string | undefined {
+function idiomHint({ tokens, at, column }: ParseFailure): string | undefined {
   const textOf = (part: readonly Token[]) =>
     part.map((one, i) => (one.span.end === part[i + 1]?.span.start ? one.text : `${one.text} `))
   const lineOf = (i: number) =>
@@ -91,16 +91,16 @@ function habitHint({ tokens, at, column }: Stuck): string | undefined {
   const line = lineOf(at)
   const [texts, place] = [textOf(line), line.indexOf(tokens[at] as Token)]
   const wanted = (sign: string) => wants(column, sign)
-  const here = habitAt(texts.slice(0, place).join(''), texts.slice(place).join(''), wanted)
+  const here = idiomHintAt(texts.slice(0, place).join(''), texts.slice(place).join(''), wanted)
   const complete = wanted('}') || wanted('machine')
-  return here ?? (place === 0 && !complete ? habitAt(textOf(lineOf(at - 1)).join(''), '', wanted) : undefined)
+  return here ?? (place === 0 && !complete ? idiomHintAt(textOf(lineOf(at - 1)).join(''), '', wanted) : undefined)
 }
 
 const comparisons: ReadonlySet<string> = new Set(['==', '!=', '<', '<=', '>', '>=', 'in', 'subset', 'meets'])
 const quantifiers: ReadonlySet<string> = new Set(['forall', 'exists', 'no'])
 
 /** A hint that names the innermost unclosed bracket. */
-function unclosed({ tokens, from, at }: Stuck): { readonly hint?: string } {
+function unclosed({ tokens, from, at }: ParseFailure): { readonly hint?: string } {
   const last = openBrackets(tokens, from, at).at(-1)
   return last ? { hint: `the \`${last.text}\` of line ${last.span.line} is not closed` } : {}
 }

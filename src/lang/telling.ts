@@ -9,20 +9,20 @@ export interface Telling {
   readonly what: string
 }
 
-const naming = new WeakMap<Type, boolean>()
+const cache = new WeakMap<Type, boolean>()
 
 /** Whether values of this type can contain node ids. */
 export function namesNodes(type: Type): boolean {
-  const known = naming.get(type)
+  const known = cache.get(type)
   if (known !== undefined) return known
-  const made = names(type, new Set())
-  naming.set(type, made)
+  const made = containsNodes(type, new Set())
+  cache.set(type, made)
   return made
 }
 
-function names(type: Type, seen: ReadonlySet<unknown>): boolean {
+function containsNodes(type: Type, seen: ReadonlySet<unknown>): boolean {
   if (seen.has(type)) return false
-  const inner = (one: Shape) => names(one, new Set([...seen, type]))
+  const inner = (one: Shape) => containsNodes(one, new Set([...seen, type]))
   switch (type.kind) {
     case 'node':
     case 'view':

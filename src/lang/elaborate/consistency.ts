@@ -9,44 +9,44 @@ import { show } from './types.ts'
 export type Written = ReadonlyMap<string, { readonly clause: WorldClause; readonly scope: Scope }>
 
 /** Rejects combinations of world clauses that would have no effect or would block the world. */
-export function refuseNonsense(world: Omit<TWorld, 'operators'>, written: Written): void {
+export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, written: Written): void {
   const { clocks, delay, transport } = world
-  const complain = (kind: string, message: string, hint?: string) => {
+  const refuse = (kind: string, message: string, hint?: string) => {
     const at = written.get(kind)
     if (at) report(at.scope, 'MU070', at.clause.span, message, hint)
   }
-  if (clocks && clocks.tick === 0) complain('clocks', 'a tick must be longer than 0')
+  if (clocks && clocks.tick === 0) refuse('clocks', 'a tick must be longer than 0')
   if (clocks && (clocks.per === 0 || clocks.drift >= clocks.per))
-    complain('clocks', 'clock drift must be less than one', '`drift 1 in 10`')
+    refuse('clocks', 'clock drift must be less than one', '`drift 1 in 10`')
   if (clocks && world.timersEarly !== Number.POSITIVE_INFINITY)
-    complain('timersEarly', 'with timed clocks a timer fires when it expires', 'remove this clause')
+    refuse('timersEarly', 'with timed clocks a timer fires when it expires', 'remove this clause')
   const { running } = world
   if (running && transport !== 'datagram')
-    complain('clocks', 'running clocks require datagram links', '`links datagram`')
-  if (running && running.least > running.most) complain('clocks', 'the minimum time between faults exceeds the maximum')
-  const endless = Object.entries(world.faults).find(
+    refuse('clocks', 'running clocks require datagram links', '`links datagram`')
+  if (running && running.least > running.most) refuse('clocks', 'the minimum time between faults exceeds the maximum')
+  const unbounded = Object.entries(world.faults).find(
     ([kind, most]) => kind !== 'restarts' && kind !== 'faults' && most === Number.POSITIVE_INFINITY,
   )
-  if (running && endless) complain(endless[0], 'a simulation needs a bound on this fault', `\`${endless[0]} <= 3\``)
+  if (running && unbounded) refuse(unbounded[0], 'a simulation needs a bound on this fault', `\`${unbounded[0]} <= 3\``)
   if (running && (world.lossy === Number.POSITIVE_INFINITY || world.duplicating === Number.POSITIVE_INFINITY))
-    complain('links', 'a simulation needs a bound on this fault', '`lossy <= 100`')
-  if (delay && !clocks && !running) complain('links', 'a delay requires clocks', '`clocks timed, tick 1s`')
+    refuse('links', 'a simulation needs a bound on this fault', '`lossy <= 100`')
+  if (delay && !clocks && !running) refuse('links', 'a delay requires clocks', '`clocks timed, tick 1s`')
   if (delay && world.duplicating === Number.POSITIVE_INFINITY)
-    complain('links', 'unbounded duplication cannot meet a delay bound', 'bound it: `duplicating <= 1`')
+    refuse('links', 'unbounded duplication cannot meet a delay bound', 'bound it: `duplicating <= 1`')
   if (transport === 'stream' && world.lossy + world.duplicating > 0)
-    complain('links', 'a stream neither loses nor duplicates messages; it breaks', '`cuts <= 1`')
-  if (world.notice && transport !== 'stream') complain('links', 'only a stream is a connection that can break')
+    refuse('links', 'a stream neither loses nor duplicates messages; it breaks', '`cuts <= 1`')
+  if (world.notice && transport !== 'stream') refuse('links', 'only a stream is a connection that can break')
   if (running && world.faults.faults !== Number.POSITIVE_INFINITY)
-    complain('faults', 'a simulation needs a separate budget for each kind of fault')
-  if (world.initially && transport === 'views') complain('initially', '`initially` cannot be combined with `views`')
+    refuse('faults', 'a simulation needs a separate budget for each kind of fault')
+  if (world.initially && transport === 'views') refuse('initially', '`initially` cannot be combined with `views`')
   if (transport === 'views' && world.kills)
-    complain('crashes', '`kills` cannot be combined with `views`', 'use `crashes`, `restarts` and `abandoned`')
+    refuse('crashes', '`kills` cannot be combined with `views`', 'use `crashes`, `restarts` and `abandoned`')
   if (transport === 'views' && world.faults.pauses > 0)
-    complain('pauses', 'members of a view answer at once: none of them can be paused')
+    refuse('pauses', 'members of a view answer at once: none of them can be paused')
   if (transport !== 'views' && world.faults.abandoned > 0)
-    complain('abandoned', 'interrupted membership changes require `views`', '`views Regular, Multicast, Deliver`')
+    refuse('abandoned', 'interrupted membership changes require `views`', '`views Regular, Multicast, Deliver`')
   if (transport === 'views' && world.schedule.some(one => one.kind === 'pause'))
-    complain('schedule', 'members of a view answer at once: none of them can be paused')
+    refuse('schedule', 'members of a view answer at once: none of them can be paused')
 }
 
 /** Rejects `left(t)` in a model without timed clocks. */
@@ -69,14 +69,14 @@ export function refuseLeft(scope: Scope, world: TWorld, span: Span): void {
 type Where = Pick<Scope, 'program' | 'module'>
 
 /** Warns about two declarations with one name and different fields in a stack, which routes inputs by name alone. */
-export function warnNamesakes(where: Where, decl: StackDecl, machines: readonly TMachine[]): void {
+export function warnNameCollisions(where: Where, decl: StackDecl, machines: readonly TMachine[]): void {
   const first = new Map<string, { readonly fields: string; readonly machine: string }>()
   for (const { name: machine, handlers, ignores, sends, emits } of machines) {
-    const said = [
+    const outputs = [
       ...sends.map(shape => ({ input: 'message', shape })),
       ...emits.map(shape => ({ input: 'signal', shape })),
     ]
-    for (const { input, shape } of [...handlers, ...ignores, ...said]) {
+    for (const { input, shape } of [...handlers, ...ignores, ...outputs]) {
       if (!shape || input === 'timer') continue
       const fields = shape.fields.map(one => `${one.name} ${show(one.shape)}`).join()
       const known = first.get(`${input} ${shape.name}`) ?? { fields, machine }

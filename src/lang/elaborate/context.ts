@@ -9,7 +9,7 @@ import { unknown } from './types.ts'
 export { didYouMean }
 
 /** The symbol table entry of a capitalised top-level name. */
-export type Meaning =
+export type SymbolEntry =
   | {
       readonly kind: 'type'
       readonly shape: Shape
@@ -53,8 +53,8 @@ export interface Module {
   /** The tokens of each declaration (`bareTexts`). */
   readonly bare: () => readonly string[]
   /** `own` holds the symbols declared here; `visible` adds the imported ones. */
-  readonly own: Map<string, Meaning>
-  readonly visible: Map<string, Meaning>
+  readonly own: Map<string, SymbolEntry>
+  readonly visible: Map<string, SymbolEntry>
   readonly consts: Map<string, Const>
   readonly fns: Map<string, { readonly decl: FnDecl; readonly fn: TFn }>
   readonly used: Set<string>

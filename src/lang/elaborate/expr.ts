@@ -113,7 +113,7 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       const match = conditionalAsMatch(expr)
       if (match) return elaborateMatch(scope, match, wanted)
       const condition = exprOf(scope, expr.condition, bool, 'the condition')
-      const [then, otherwise] = alike(scope, expr.then, expr.otherwise, wanted)
+      const [then, otherwise] = inferPair(scope, expr.then, expr.otherwise, wanted)
       return { kind: 'if', condition, then, otherwise, type: join(then.type, otherwise.type), span }
     }
     case 'quantified': {
@@ -308,13 +308,13 @@ export function bindRanges(scope: Scope, written: readonly QuantRange[]): { rang
 }
 
 /** Checks two expressions that must have the same type. One whose type needs a context, such as `{}`, is checked second. */
-export function alike(scope: Scope, a: Expr, b: Expr, wanted?: Type): readonly [TExpr, TExpr] {
-  const vague = (expr: Expr) =>
+export function inferPair(scope: Scope, a: Expr, b: Expr, wanted?: Type): readonly [TExpr, TExpr] {
+  const needsContext = (expr: Expr) =>
     expr.kind === 'empty' ||
     expr.kind === 'upper' ||
     (expr.kind === 'list' && expr.items.length === 0) ||
     expr.kind === 'number'
-  if (!wanted && vague(a) && !vague(b)) {
+  if (!wanted && needsContext(a) && !needsContext(b)) {
     const second = infer(scope, b)
     return [exprOf(scope, a, second.type), second]
   }

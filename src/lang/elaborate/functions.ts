@@ -9,7 +9,7 @@ import { elaborateBlock } from './stmt.ts'
 import { show, unknown } from './types.ts'
 
 /** Elaborates a function's signature. Bodies are checked once all signatures are known, since functions may call each other. */
-export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): TFn {
+export function fnSignature(scope: Scope, decl: FnDecl, owner: string | undefined): TFn {
   refuseRepeatedNames(
     scope,
     decl.params.map(one => one.name),

@@ -77,8 +77,8 @@ function warnDropped(where: Where, decl: ModelDecl, before: readonly Group[], no
   const dropped = old.filter(name => !kept.includes(name))
   const [first] = now
   const stays = (group: Group) => now.some(one => one.part.stack.text === group.part.stack.text)
-  const anew = kept.some(name => !old.includes(name)) && (before.length === 1 || before.every(stays))
-  if (!first || dropped.length === 0 || anew) return
+  const isNewLayout = kept.some(name => !old.includes(name)) && (before.length === 1 || before.every(stays))
+  if (!first || dropped.length === 0 || isNewLayout) return
   const { group, count, span } = first.part
   warn(
     where,

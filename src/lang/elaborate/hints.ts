@@ -7,7 +7,7 @@ import { fits } from './types.ts'
 const bare = 'a machine refers to its own fields without a prefix: `count`, `config.peers`; its node is `self`'
 
 /** A hint for a name that exists, but needs another syntax in this scope. */
-export function placeHint({ hints, machine, model, module, configuring }: Scope, name: string): string | undefined {
+export function scopeHint({ hints, machine, model, module, configuring }: Scope, name: string): string | undefined {
   if (hints?.has(name)) return hints.get(name)
   if (machine?.config.has(name)) return `write \`config.${name}\``
   if (machine?.timers.has(name)) return `write \`armed(${name})\``

@@ -15,7 +15,7 @@ import {
 } from './context.ts'
 import { coverage, warnUnused } from './coverage.ts'
 import { exprOf } from './expr.ts'
-import { bodyOf, fnShell, refuseRecursion } from './functions.ts'
+import { bodyOf, fnSignature, refuseRecursion } from './functions.ts'
 import { hashOf } from './hash.ts'
 import { recordNamed, resolveType } from './names.ts'
 import { includedBy, membersOf, scopeAt } from './parts.ts'
@@ -60,7 +60,7 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   }
   const scope = fresh({ program, module, machine })
   const at = ({ span }: { readonly span: Span }): Scope => scopeAt(scope, span)
-  refuseTwice(scope, members)
+  refuseDuplicates(scope, members)
   checkSourceNames(
     scope,
     configs.map(one => one.name),
@@ -79,8 +79,8 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   declareFields(scope, machine, decl.parts)
   const timers = declareTimers(scope, machine, parts('timer'))
   for (const fn of parts('fn'))
-    machine.fns.set(fn.name.text, { decl: fn, fn: { ...fnShell(at(fn), fn, decl.name.text), module: module.name } })
-  for (const routine of parts('routine')) machine.routines.set(routine.name.text, routineShell(at(routine), routine))
+    machine.fns.set(fn.name.text, { decl: fn, fn: { ...fnSignature(at(fn), fn, decl.name.text), module: module.name } })
+  for (const routine of parts('routine')) machine.routines.set(routine.name.text, routineSignature(at(routine), routine))
   const config = configs.map(field => fieldOf(scope, field, false))
   const state = stateFields(scope, parts('durable'), parts('state'))
   for (const timer of timers) finishTimer(at(timer.decl), timer.decl, timer.made)
@@ -147,7 +147,7 @@ function boundBy(part: MachinePart): readonly Ident[] {
   return [...part.binds.map(one => one.name), part.whole, part.from, part.at].filter(one => one !== undefined)
 }
 
-function refuseTwice(scope: Scope, names: readonly Ident[]): void {
+function refuseDuplicates(scope: Scope, names: readonly Ident[]): void {
   checkSourceNames(scope, names)
   const seen = new Map<string, string>()
   for (const name of names) {
@@ -235,7 +235,7 @@ function finishTimer(scope: Scope, decl: Part<'timer'>, made: TTimer): void {
   Object.assign(made, { least, most: decl.most ? exprOf(scope, decl.most, duration, 'the duration') : least })
 }
 
-function routineShell(scope: Scope, decl: RoutineDecl): TRoutine {
+function routineSignature(scope: Scope, decl: RoutineDecl): TRoutine {
   let inner = fresh(scope)
   const params = decl.params.map(param => {
     const made = bind(inner, param.name, resolveType(scope, param.type))

@@ -27,7 +27,7 @@ import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
 import { firstAt, refuseRepeatedNames } from './repeats.ts'
-import { refuseLeft, warnNamesakes } from './consistency.ts'
+import { refuseLeft, warnNameCollisions } from './consistency.ts'
 import { named } from './source-names.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'
@@ -51,7 +51,7 @@ export function elaborateStack(program: Program, module: Module, decl: StackDecl
     return found ? [found] : []
   })
   refuseRepeatedNames({ program, module }, decl.machines)
-  warnNamesakes({ program, module }, decl, machines)
+  warnNameCollisions({ program, module }, decl, machines)
   return { name: decl.name.text, doc: decl.doc, machines }
 }
 

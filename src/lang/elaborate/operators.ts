@@ -1,7 +1,7 @@
 import type { BinaryOp, Expr } from '../tree.ts'
 import type { TExpr, TOp, Type } from '../typed.ts'
 import { failed, report, type Scope } from './context.ts'
-import { alike, exprOf, infer } from './expr.ts'
+import { inferPair, exprOf, infer } from './expr.ts'
 import { ranked } from './ordered.ts'
 import { bool, duration, float32, int, isOrdered, isUnknown, join, nodeId, setOf, show, unknown } from './types.ts'
 
@@ -25,14 +25,14 @@ export function binaryExpr(scope: Scope, expr: Binary, wanted?: Type): TExpr {
       return make(op, exprOf(scope, left, bool), exprOf(scope, right, bool), bool)
     case '==':
     case '!=': {
-      const [a, b] = alike(scope, left, right)
+      const [a, b] = inferPair(scope, left, right)
       return make(op === '==' ? 'eq' : 'ne', a, b, bool)
     }
     case '<':
     case '<=':
     case '>':
     case '>=': {
-      const [a, b] = alike(scope, left, right).map(ranked) as [TExpr, TExpr]
+      const [a, b] = inferPair(scope, left, right).map(ranked) as [TExpr, TExpr]
       if (!isOrdered(a.type))
         report(
           scope,
@@ -48,7 +48,7 @@ export function binaryExpr(scope: Scope, expr: Binary, wanted?: Type): TExpr {
       return membership(scope, expr, op === 'in')
     case 'subset':
     case 'meets': {
-      const [a, b] = alike(scope, left, right)
+      const [a, b] = inferPair(scope, left, right)
       if (a.type.kind !== 'set' && !isUnknown(a.type))
         report(scope, 'MU031', span, `\`${op}\` takes two sets; this is ${show(a.type)}`)
       return make(op, a, b, bool)
@@ -90,8 +90,8 @@ function membership(scope: Scope, { left, right, span }: Binary, positive: boole
 /** Resolves an overloaded arithmetic operator by the type of its left operand. */
 function arithmetic(scope: Scope, { left, right, span }: Binary, op: BinaryOp, wanted?: Type): TExpr {
   const keeps = wanted && ['set', 'list', 'map', 'duration', 'float32'].includes(wanted.kind) ? wanted : undefined
-  const vague = left.kind === 'empty' || (left.kind === 'list' && left.items.length === 0)
-  let a = vague && !keeps ? infer(scope, left, infer(scope, right).type) : infer(scope, left, keeps)
+  const needsContext = left.kind === 'empty' || (left.kind === 'list' && left.items.length === 0)
+  let a = needsContext && !keeps ? infer(scope, left, infer(scope, right).type) : infer(scope, left, keeps)
   const make = (of: TOp, b: TExpr, type: Type): TExpr => ({ kind: 'binary', op: of, left: a, right: b, type, span })
   const type = a.type
   switch (type.kind) {

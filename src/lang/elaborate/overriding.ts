@@ -16,8 +16,8 @@ export interface Declared<T extends { readonly name: string }> {
 export function inEffect<T extends { readonly name: string }>(program: Program, all: readonly Declared<T>[]): T[] {
   const names = new Set(all.map(one => one.name))
   return [...names].flatMap(name => {
-    const namesakes = all.filter(one => one.name === name)
-    const kept = namesakes.filter(one => !namesakes.some(other => other.overrides && other.level > one.level))
+    const sameName = all.filter(one => one.name === name)
+    const kept = sameName.filter(one => !sameName.some(other => other.overrides && other.level > one.level))
     const last = kept.at(-1) as Declared<T>
     return kept.map(one => {
       if (one === last) return one.elaborate()

@@ -22,7 +22,7 @@ export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
         `this changes during a run, so \`${part.temporal}\` cannot range over it`,
         `write \`leadsTo ${part.name.text} for …: true ~> …\``,
       )
-  const goal = part.goal && closed({ ...inner, hints: outOfReach(scope, part) }, part.goal, 'the goal')
+  const goal = part.goal && closed({ ...inner, hints: quantifierHints(scope, part) }, part.goal, 'the goal')
   const text = [part.condition, ...(part.goal ? [part.goal] : [])]
     .map(one => excerpt(scope.module, one.span))
     .join(' ~> ')
@@ -46,7 +46,7 @@ function forText({ module }: Scope, ranges: NonNullable<PropertyDecl['each']>): 
 }
 
 /** In TLA+ `\A n \in S: P ~> Q` binds `n` on both sides; here a quantifier ends at the arrow. */
-function outOfReach(scope: Scope, { name, condition }: PropertyDecl): Map<string, string> {
+function quantifierHints(scope: Scope, { name, condition }: PropertyDecl): Map<string, string> {
   const ranges = condition.kind === 'quantified' ? condition.ranges : []
   const hint = `a quantifier ends at \`~>\`; write \`leadsTo ${name.text} ${forText(scope, ranges)}: … ~> …\``
   return new Map(ranges.flatMap(range => range.names.map(one => [one.text, hint])))
@@ -70,14 +70,14 @@ export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string):
     monitor,
     // Checkpoints identify a property by its text.
     ...(!each && { text: excerpt(scope.module, part.condition.span) }),
-    condition: seenFromOutside(condition, monitor),
-    ...(goal && { goal: seenFromOutside(goal, monitor) }),
-    ...(each && { each: each.map(range => ({ ...range, source: seenFromOutside(range.source, monitor) })) }),
+    condition: qualifyFields(condition, monitor),
+    ...(goal && { goal: qualifyFields(goal, monitor) }),
+    ...(each && { each: each.map(range => ({ ...range, source: qualifyFields(range.source, monitor) })) }),
   }
 }
 
 /** Rewrites a monitor's property for evaluation in a model: reads of its own fields become `monitorField` expressions. */
-function seenFromOutside(expr: TExpr, monitor: string): TExpr {
+function qualifyFields(expr: TExpr, monitor: string): TExpr {
   const kept = ['type', 'targetType', 'result', 'span', 'shape']
   // The monitor's functions are copied too, as functions without an owner; they may call themselves.
   const copies = new Map<object, object>()

@@ -5,13 +5,13 @@ import type { Slot, TExpr, TMachine, TTimer, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { didYouMean, failed, nameHint, report, type Scope } from './context.ts'
 import { exprOf, infer } from './expr.ts'
-import { fieldsHint, monitorHint, placeHint } from './hints.ts'
+import { fieldsHint, monitorHint, scopeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
 import { declaredAs, isNamed, memberName, named, sourceNameOf } from './source-names.ts'
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
-import { dotOfView, groupNamed, viewWords } from './views.ts'
+import { dotOfView, groupNamed, predefinedNames } from './views.ts'
 
 /** Resolves a lower-case name: a local, a field, `self`, `phase`, a constant or a group. */
 
@@ -48,14 +48,14 @@ export function nameExpr(scope: Scope, name: Ident): TExpr {
     'self',
     'phase',
     'config',
-    ...(scope.model ? viewWords(scope) : []),
+    ...(scope.model ? predefinedNames(scope) : []),
   ]
   report(
     scope,
     'MU020',
     span,
     `there is no \`${name.text}\` here`,
-    placeHint(scope, name.text) ?? foreignValue(name.text) ?? didYouMean(name.text, known),
+    scopeHint(scope, name.text) ?? foreignValue(name.text) ?? didYouMean(name.text, known),
   )
   return failed(span)
 }
@@ -114,7 +114,7 @@ export function upperExpr(scope: Scope, name: Ident, args: readonly Arg[], span:
         'None',
         'Some',
         ...scope.module.consts.keys(),
-        ...(scope.model ? [...viewWords(scope), ...scope.model.monitors.keys()] : []),
+        ...(scope.model ? [...predefinedNames(scope), ...scope.model.monitors.keys()] : []),
         ...cases,
         ...scope.module.visible.keys(),
         ...(scope.machine?.phase?.cases.map(one => one.name) ?? []),

@@ -76,7 +76,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
           : []
       }
       case 'run': {
-        const found = recordNamed(module, act.signal.text) ?? heard(inner, model, act.signal)
+        const found = recordNamed(module, act.signal.text) ?? handledSignal(inner, model, act.signal)
         if (!found)
           report(
             scope,
@@ -141,7 +141,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
 
 function modelFor(
   program: Program,
-  symbol: Extract<import('./context.ts').Meaning, { kind: 'model' }>,
+  symbol: Extract<import('./context.ts').SymbolEntry, { kind: 'model' }>,
   configs: readonly Config[],
 ): TModel {
   const made = program.models.get(symbol.decl.name.text)
@@ -153,7 +153,7 @@ function inputsOf(model: TModel, input: 'message' | 'signal' | 'timer'): string[
   return handlers.flatMap(one => (one.input === input && one.shape ? [one.shape.name] : []))
 }
 
-function heard(scope: Scope, model: TModel, name: Ident) {
+function handledSignal(scope: Scope, model: TModel, name: Ident) {
   const shape = model.groups
     .flatMap(group => group.stack.machines)
     .flatMap(one => one.handlers.flatMap(h => (h.input === 'signal' && h.shape ? [h.shape] : [])))

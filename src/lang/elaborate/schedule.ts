@@ -39,14 +39,14 @@ function runOf(scope: Scope, act: Extract<Scheduled, { kind: 'run' }>): TSchedul
     return []
   }
   const machines = scope.model?.machinesOfNode(act.at)
-  if (machines && !machines.some(one => hears(scope, one, act.signal.text)))
+  if (machines && !machines.some(one => handles(scope, one, act.signal.text)))
     report(scope, 'MU055', act.signal.span, `no machine of node ${act.at} handles \`${act.signal.text}\``)
   const args = argsInOrder(scope, act.signal, found.shape.fields, act.args, act.span)
   return [{ kind: 'run', signal: found.shape, args, at: act.at, span: act.span }]
 }
 
 /** Whether a machine handles or explicitly ignores a signal. */
-export function hears(scope: Scope, machine: string, signal: string): boolean {
+export function handles(scope: Scope, machine: string, signal: string): boolean {
   const found = scope.model?.machine(machine)
   return [...(found?.handlers ?? []), ...(found?.ignores ?? [])].some(one => one.shape?.name === signal)
 }

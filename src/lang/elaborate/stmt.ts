@@ -29,15 +29,15 @@ export function elaborateBlock(scope: Scope, block: Block): TStmt[] {
   return made
 }
 
-interface Made {
+interface CheckedStmt {
   readonly stmt: TStmt
   readonly scope: Scope
   readonly local?: Local
 }
 
-function elaborateStmt(scope: Scope, stmt: Stmt): Made {
+function elaborateStmt(scope: Scope, stmt: Stmt): CheckedStmt {
   const { span } = stmt
-  const same = (made: TStmt): Made => ({ stmt: made, scope })
+  const same = (made: TStmt): CheckedStmt => ({ stmt: made, scope })
   const site = (kind: Site['kind'], what: { span: Stmt['span'] }, more: Partial<Site> = {}): number | undefined =>
     scope.sites ? newSite(scope, kind, what.span, more) : undefined
   switch (stmt.kind) {

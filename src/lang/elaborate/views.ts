@@ -6,7 +6,7 @@ import { declaredAs, isNamed, named, sourceNameOf } from './source-names.ts'
 import { bool, listOf, nodeId, setOf, show } from './types.ts'
 
 /** The predefined names in a property. */
-export function viewWords(scope: Scope): string[] {
+export function predefinedNames(scope: Scope): string[] {
   return ['nodes', 'alive', 'healed', ...(scope.model?.groups.keys() ?? [])]
 }
 

@@ -15,8 +15,8 @@ import {
 import { exprOf, sourceExpr } from './expr.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
-import { hears, scheduleOf } from './schedule.ts'
-import { refuseNonsense } from './consistency.ts'
+import { handles, scheduleOf } from './schedule.ts'
+import { refuseInconsistentWorld } from './consistency.ts'
 import { isNamed, named } from './source-names.ts'
 import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } from './types.ts'
 
@@ -127,7 +127,7 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
     operators: [...operators.values()].flatMap(one => one.lines),
     ...(initially.length > 0 && { initially: initially.map(({ level: _, ...one }) => one) }),
   }
-  refuseNonsense(world, written)
+  refuseInconsistentWorld(world, written)
   return world
 }
 
@@ -167,7 +167,7 @@ function noticeOf(scope: Scope, signal: Ident): RecordShape | undefined {
     return undefined
   }
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
-  if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))
+  if (machines.length > 0 && !machines.some(one => handles(scope, one, signal.text)))
     report(scope, 'MU055', signal.span, `no machine of these nodes handles \`${signal.text}\``)
   return record.shape
 }
@@ -180,9 +180,9 @@ function runningOf(
   { least, most, signals }: NonNullable<Extract<WorldClause, { kind: 'clocks' }>['running']>,
 ): NonNullable<TWorld['running']> {
   const [tells, leaving] = ['tells', 'leaving by'].map(role => signals.find(one => one.role === role)?.signal)
-  const told = tells && tickOf(scope, tells)
-  const left = leaving && wordlessOf(scope, leaving)
-  return { least, most, ...(told && { tells: told }), ...(left && { leaving: left }) }
+  const tickSignal = tells && tickOf(scope, tells)
+  const left = leaving && emptySignalOf(scope, leaving)
+  return { least, most, ...(tickSignal && { tells: tickSignal }), ...(left && { leaving: left }) }
 }
 
 /** Checks the periodic signal for monitors, which carries the time since the latest event, its kind, and the network's components. */
@@ -212,7 +212,7 @@ function signalHint(scope: Scope, { text }: Ident): string | undefined {
 }
 
 /** Resolves a signal that must have no fields. */
-function wordlessOf(scope: Scope, signal: Ident): RecordShape | undefined {
+function emptySignalOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   if (record?.sort === 'signal' && record.shape.fields.length === 0) return record.shape
   report(scope, 'MU071', signal.span, `\`${signal.text}\` is not a signal without fields`, signalHint(scope, signal))
@@ -235,7 +235,7 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
     )
     return undefined
   }
-  refuseUnheard(scope, clause)
+  refuseUnhandled(scope, clause)
   const choices = record.shape.fields.map(field => {
     const [choice, again] = clause.choices.filter(one => named(scope, [field], one.name))
     if (choice && again && again.name.text !== choice.name.text)
@@ -283,11 +283,11 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
 }
 
 /** Rejects an operator signal that no machine of the target nodes handles, since it would silently have no effect. */
-function refuseUnheard(scope: Scope, clause: Injecting): void {
+function refuseUnhandled(scope: Scope, clause: Injecting): void {
   const group = clause.at?.kind === 'name' ? clause.at.name.text : undefined
   for (const [name, machines] of scope.model?.groups ?? []) {
     const meant = clause.at === undefined || name === group
-    if (meant && machines.length > 0 && !machines.some(one => hears(scope, one, clause.signal.text)))
+    if (meant && machines.length > 0 && !machines.some(one => handles(scope, one, clause.signal.text)))
       report(
         scope,
         'MU055',
@@ -303,15 +303,15 @@ function goneOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const emits = (name: string) => [...(scope.model?.machine(name)?.emits ?? [])].some(one => one.name === signal.text)
   if (machines.length > 0 && !machines.some(emits))
     report(scope, 'MU055', signal.span, `no machine of these nodes emits \`${signal.text}\``)
-  return wordlessOf(scope, signal)
+  return emptySignalOf(scope, signal)
 }
 
 /** Resolves the signal of `turns`, which some machine must handle. */
 function turnsOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
-  if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))
+  if (machines.length > 0 && !machines.some(one => handles(scope, one, signal.text)))
     report(scope, 'MU055', signal.span, `no machine of these nodes handles \`${signal.text}\``)
-  return wordlessOf(scope, signal)
+  return emptySignalOf(scope, signal)
 }
 
 function viewsOf(scope: Scope, clause: Extract<WorldClause, { kind: 'views' }>): TWorld['views'] {

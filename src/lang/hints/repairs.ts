@@ -21,11 +21,11 @@ export function misspelt(attempt: Attempt): string | undefined {
   for (const at of [attempt.at, attempt.at - 1]) {
     const token = attempt.tokens[at]
     if (!token || token.type === 'word' || at < attempt.from || !/^[a-z]{2}/i.test(token.text)) continue
-    const slips = token.text.length < 6 ? 1 : 2
+    const maxEdits = token.text.length < 6 ? 1 : 2
     const meant = near(token.text, words)
-      .filter(word => distance(token.text.toLowerCase(), word.toLowerCase(), 3) <= slips)
+      .filter(word => distance(token.text.toLowerCase(), word.toLowerCase(), 3) <= maxEdits)
       .slice(0, 3)
-      .find(word => helps(attempt, at, 1, word))
+      .find(word => repairParses(attempt, at, 1, word))
     if (meant)
       return at === attempt.at ? `did you mean \`${meant}\`?` : `did you mean \`${meant}\` for \`${token.text}\`?`
   }
@@ -35,34 +35,34 @@ export function misspelt(attempt: Attempt): string | undefined {
 export function missingComma(attempt: Attempt): string | undefined {
   const { tokens, at } = attempt
   const foreign = tokens[at]?.text === 'if' || /^(lambda|new)$/.test(tokens[at - 1]?.text ?? '')
-  return !foreign && helps(attempt, at, 0, ',')
+  return !foreign && repairParses(attempt, at, 0, ',')
     ? `a comma is missing before \`${tokens[at]?.text.slice(0, 40)}\``
     : undefined
 }
 
 /** Suggests a fix for a superfluous comma, or for a name in the wrong case. */
-export function slipped(attempt: Attempt): string | undefined {
+export function commaOrCaseHint(attempt: Attempt): string | undefined {
   const { tokens, at } = attempt
   const { text, type } = tokens[at] as Token
-  if (text === ',') return helps(attempt, at, 1, '') ? 'remove this comma' : undefined
-  if (tokens[at - 1]?.text === ',' && helps(attempt, at - 1, 1, '')) return `remove the comma before \`${text}\``
+  if (text === ',') return repairParses(attempt, at, 1, '') ? 'remove this comma' : undefined
+  if (tokens[at - 1]?.text === ',' && repairParses(attempt, at - 1, 1, '')) return `remove the comma before \`${text}\``
   if (type !== 'name' && type !== 'Name') return undefined
   const [first, rest] = [text.charAt(0), text.slice(1)]
   const other =
     type === 'name' ? first.toUpperCase() + rest : /[a-z]/.test(rest) ? first.toLowerCase() + rest : text.toLowerCase()
-  if (!helps(attempt, at, 1, other)) return undefined
+  if (!repairParses(attempt, at, 1, other)) return undefined
   return `this name must begin in ${type === 'name' ? 'upper' : 'lower'} case: \`${other}\``
 }
 
-function helps({ start, tokens, from, at: stuck }: Attempt, at: number, removed: number, text: string): boolean {
+function repairParses({ start, tokens, from, at: stuck }: Attempt, at: number, removed: number, text: string): boolean {
   const edited = tokens.slice(from, stuck + 2).toSpliced(at - from, removed, ...lex(text, '').tokens)
   const outcome = earley(start, edited, { from: 0, to: edited.length })
   return outcome.kind === 'parsed' || (outcome.kind === 'stuck' && outcome.at === edited.length)
 }
 
 function wordsOf(rules: Rules): Set<string> {
-  const signs = Object.values(rules).flatMap(all => all.flatMap(rule => rule.symbols))
+  const symbols = Object.values(rules).flatMap(all => all.flatMap(rule => rule.symbols))
   return new Set(
-    signs.flatMap(sign => (typeof sign === 'object' && /^\w/.test(sign.literal ?? '') ? (sign.literal ?? []) : [])),
+    symbols.flatMap(symbol => (typeof symbol === 'object' && /^\w/.test(symbol.literal ?? '') ? (symbol.literal ?? []) : [])),
   )
 }

@@ -2,7 +2,7 @@
  * An idiom of TypeScript, Go, Python, Rust, TLA+ or Quint, with a hint. The pattern is matched against the line, in which `▸` marks the
  * unexpected token. If `wanted` is given, the parser must have expected that token. The first matching row applies.
  */
-type Habit = readonly [pattern: RegExp, hint: string, wanted?: string]
+type Idiom = readonly [pattern: RegExp, hint: string, wanted?: string]
 
 const [inFile, inMachine, inModel, inWorld, afterValue] = ['machine', 'routine', 'monitors', 'partitions', 'and']
 
@@ -19,7 +19,7 @@ const fn = 'write `fn name(x: int): int = …`; to change state, write `routine 
 const sending = 'write `send Message(…) to peer`, or to a set of nodes'
 const assigning = 'write the new value out: `x := x + 1`'
 
-const signs: readonly Habit[] = [
+const operators: readonly Idiom[] = [
   [/▸#/, 'a comment begins with `//`, and "not equal" is `!=`'],
   [/▸(\/\*|\\\*)|[/(]▸\*|^-?▸-+ /, 'a comment begins with `//`'],
   [/&▸&|▸&&|\/▸\\|▸\/\\|▸∧/, 'write `and`'],
@@ -57,7 +57,7 @@ const signs: readonly Habit[] = [
   [/▸\|/, '`+` is the union of sets, `or` that of conditions', afterValue],
 ]
 
-const statements: readonly Habit[] = [
+const statements: readonly Idiom[] = [
   [/▸then\b/, branch, '{'],
   [/▸(IF|THEN|ELSE)\b|\bIF ▸/, `${conditional}; ${branch}`],
   [/\b(elif|elsif|elseif)\b.*▸|▸elif\b/, 'write `else if`'],
@@ -107,7 +107,7 @@ const statements: readonly Habit[] = [
   [/\[[^\]]*▸:/, 'parts of a list are `take(l, n)` and `drop(l, n)`', ']'],
 ]
 
-const declarations: readonly Habit[] = [
+const declarations: readonly Idiom[] = [
   [/\bphases ▸[{=:]/, 'write `phases Idle, Busy`'],
   [/\bon (timer|timeout|message|signal|receive) ▸/, 'write only the name: `on retry { … }`'],
   [/\bon \w+ ?▸,/, 'a handler takes one input; put shared code in a `routine`'],
@@ -161,18 +161,18 @@ const declarations: readonly Habit[] = [
   ],
 ]
 
-const habits = [...signs, ...statements, ...declarations]
+const idioms = [...operators, ...statements, ...declarations]
 /** Characters on each side of the mark that are looked at: a line may be as long as a file. */
 const reach = 120
 
 /** The hint for a syntax error between these two parts of a line. */
-export function habitAt(before: string, after: string, wants: (sign: string) => boolean): string | undefined {
+export function idiomHintAt(before: string, after: string, wants: (sign: string) => boolean): string | undefined {
   const line = `${before.slice(-reach).trimStart()}▸${after.slice(0, reach).trimEnd()}`
-  return habits.find(([pattern, , wanted]) => pattern.test(line) && (wanted === undefined || wants(wanted)))?.[1]
+  return idioms.find(([pattern, , wanted]) => pattern.test(line) && (wanted === undefined || wants(wanted)))?.[1]
 }
 
 /** The hint for an invalid character. */
-export function habitOfSign(text: string, at: number): string | undefined {
+export function characterHint(text: string, at: number): string | undefined {
   const line = `${text.slice(Math.max(0, at - 2), at)}▸${text.slice(at, at + reach).split('\n')[0]}`
-  return signs.find(([pattern, , wanted]) => wanted === undefined && pattern.test(line))?.[1]
+  return operators.find(([pattern, , wanted]) => wanted === undefined && pattern.test(line))?.[1]
 }

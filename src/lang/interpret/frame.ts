@@ -46,11 +46,11 @@ export class Scope {
   /** Where each slot's value lies in `Frame.locals`. */
   readonly slots = new Map<string, number>()
   /** If this is absent, a runtime error in an assertion aborts the step. */
-  readonly brokeOff: BrokeOff | undefined
-  constructor(program: TProgram, file: string, brokeOff?: BrokeOff) {
+  readonly onAssertionError: BrokeOff | undefined
+  constructor(program: TProgram, file: string, onAssertionError?: BrokeOff) {
     this.program = program
     this.file = file
-    this.brokeOff = brokeOff
+    this.onAssertionError = onAssertionError
     this.ops = partialOps(file)
   }
   index(slot: string): number {

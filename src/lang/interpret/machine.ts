@@ -16,12 +16,12 @@ type AnyRules = Rules<any, any>
 type Values = Record<string, Value>
 
 /** The reducer of a machine, run from its checked tree. It does what the generated one does, more slowly. */
-export function interpretMachine(machine: TMachine, program: TProgram, brokeOff?: BrokeOff): AnyMachine {
+export function interpretMachine(machine: TMachine, program: TProgram, onAssertionError?: BrokeOff): AnyMachine {
   const scope = new Scope(program, machine.file)
   const rules: AnyRules = {
     state: machine.state,
     fresh: freshOf(machine, scope),
-    react: reactOf(machine, program, brokeOff),
+    react: reactOf(machine, program, onAssertionError),
     draft: copied,
   }
   return {
@@ -49,8 +49,8 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
       ...(phases && { phases }),
     })),
     timers: machine.timers.map(timer => timer.shape),
-    receives: heard(machine, 'message'),
-    hears: [...heard(machine, 'signal'), ...(machine.handlers.some(one => one.input === 'crash') ? [crash] : [])],
+    receives: inputsOf(machine, 'message'),
+    hears: [...inputsOf(machine, 'signal'), ...(machine.handlers.some(one => one.input === 'crash') ? [crash] : [])],
     sends: machine.sends,
     emits: machine.emits,
     sites: machine.sites,
@@ -61,7 +61,7 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
 export const crash = { kind: 'record', name: 'crash', tag: true, fields: [] } as const
 
 /** The messages or signals that a machine handles or ignores, in source order. */
-function heard(machine: TMachine, input: 'message' | 'signal') {
+function inputsOf(machine: TMachine, input: 'message' | 'signal') {
   const all = [...machine.handlers, ...machine.ignores]
     .filter(one => one.input === input)
     .sort((a, b) => memberIndex(machine, a) - memberIndex(machine, b))
@@ -70,7 +70,7 @@ function heard(machine: TMachine, input: 'message' | 'signal') {
 }
 
 /** A frame without state, for defaults, requirements and initial values, which read only the configuration. */
-function bare(self: NodeId, config: Values, machine: TMachine): Frame {
+function statelessFrame(self: NodeId, config: Values, machine: TMachine): Frame {
   const state = new Proxy<Values>(
     {},
     {
@@ -83,17 +83,17 @@ function bare(self: NodeId, config: Values, machine: TMachine): Frame {
 }
 
 function configureOf(machine: TMachine, scope: Scope): AnyMachine['configure'] {
-  const ask = (expr: TExpr) => {
+  const compileSetting = (expr: TExpr) => {
     const run = compile(expr, scope)
-    return (x: Given<Values>) => run(bare(x.self, x.config, machine))
+    return (x: Given<Values>) => run(statelessFrame(x.self, x.config, machine))
   }
   const settings: Settings<Values> = {
     fields: describe(machine).config,
     defaults: Object.fromEntries(
-      machine.config.flatMap(field => (field.initial ? [[field.name, ask(field.initial)]] : [])),
+      machine.config.flatMap(field => (field.initial ? [[field.name, compileSetting(field.initial)]] : [])),
     ),
     requires: machine.requires.map(one => {
-      const holds = ask(one.condition)
+      const holds = compileSetting(one.condition)
       return { holds: x => holds(x) === true, reason: one.reason }
     }),
   }
@@ -111,7 +111,7 @@ function freshOf(machine: TMachine, scope: Scope): (context: Context<Values>) =>
   return ({ self, config }) => {
     const state: Values = machine.phases[0] === undefined ? {} : { phase: machine.phases[0] }
     for (const field of fields) {
-      const value = field.initial(bare(self, config, machine))
+      const value = field.initial(statelessFrame(self, config, machine))
       state[field.name] = field.ranged ? scope.ops.inRange(field.shape, value, field.where) : value
     }
     state.armed = new SortedSet<Value>([])
@@ -122,7 +122,7 @@ function freshOf(machine: TMachine, scope: Scope): (context: Context<Values>) =>
 type React = Reaction<AnyWork>
 
 /** Builds the dispatch table, keyed by input name and phase (`''` for a machine without phases). */
-function reactOf(machine: TMachine, program: TProgram, brokeOff: BrokeOff | undefined): AnyRules['react'] {
+function reactOf(machine: TMachine, program: TProgram, onAssertionError: BrokeOff | undefined): AnyRules['react'] {
   const table = new Map<string, React>()
   const phasesOf = (phases: readonly string[]) => (phases.length === 0 ? [''] : phases)
   for (const one of machine.ignores) {
@@ -130,7 +130,7 @@ function reactOf(machine: TMachine, program: TProgram, brokeOff: BrokeOff | unde
     for (const phase of phasesOf(one.phases)) table.set(`${one.shape.name} ${phase}`, react)
   }
   for (const one of machine.handlers) {
-    const react = handlerOf(one, new Scope(program, machine.file, brokeOff))
+    const react = handlerOf(one, new Scope(program, machine.file, onAssertionError))
     for (const phase of phasesOf(one.phases)) table.set(`${nameOf(one)} ${phase}`, react)
   }
   const none: React = x => x.ignore(unhandled)

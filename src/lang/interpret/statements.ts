@@ -11,11 +11,11 @@ import { compilePattern } from './patterns.ts'
 
 /** A compiled statement. It returns `undefined` to continue, or an `Exit` to leave the enclosing body. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a statement that never leaves its body returns nothing
-type Exec = (frame: Frame) => Left | undefined | void
-interface Left {
+type Exec = (frame: Frame) => Exit | undefined | void
+interface Exit {
   readonly value: Value | undefined
 }
-const left: Left = { value: undefined }
+const left: Exit = { value: undefined }
 
 /** The kind of a body. Only a handler's own guards refuse its input. */
 export type BodyOf = 'handler' | 'routine' | 'fn'
@@ -23,7 +23,7 @@ export type BodyOf = 'handler' | 'routine' | 'fn'
 /** Compiles a body to a closure that yields its return value. */
 export function compileBody(block: TBlock, scope: Scope, of: BodyOf): (frame: Frame) => Value | undefined {
   const run = compileBlock(block, scope, of)
-  return frame => (run(frame) as Left | undefined)?.value
+  return frame => (run(frame) as Exit | undefined)?.value
 }
 
 function compileBlock(block: TBlock, scope: Scope, of: BodyOf): Exec {
@@ -110,16 +110,16 @@ type Effectful = TStmt & { kind: 'emit' | 'send' | 'arm' | 'cancel' | 'become' |
 function compileEffect(stmt: Effectful, scope: Scope): (frame: Frame) => void {
   switch (stmt.kind) {
     case 'emit': {
-      const signal = ranged(stmt.signal.type, compile(stmt.signal, scope), stmt, scope)
+      const signal = rangeChecked(stmt.signal.type, compile(stmt.signal, scope), stmt, scope)
       return frame => work(frame).emit(signal(frame) as Named)
     }
     case 'send': {
-      const message = ranged(stmt.message.type, compile(stmt.message, scope), stmt, scope)
+      const message = rangeChecked(stmt.message.type, compile(stmt.message, scope), stmt, scope)
       const to = compile(stmt.to, scope)
       return frame => work(frame).send(message(frame) as Named, to(frame) as NodeId | SortedSet<NodeId>)
     }
     case 'arm': {
-      const timer = ranged(stmt.timer, compileTimer(stmt, scope), stmt, scope)
+      const timer = rangeChecked(stmt.timer, compileTimer(stmt, scope), stmt, scope)
       const [least, most] = [compile(stmt.least, scope), compile(stmt.most, scope)]
       return frame => {
         const one = timer(frame) as Named
@@ -136,21 +136,21 @@ function compileEffect(stmt: Effectful, scope: Scope): (frame: Frame) => void {
         work(frame).become(stmt.site ?? 0, stmt.phase)
       }
     case 'assert': {
-      const condition = separate(compile(stmt.condition, scope), stmt.name, scope)
+      const condition = catchingErrors(compile(stmt.condition, scope), stmt.name, scope)
       return frame => work(frame).assert(stmt.site, stmt.name, condition(frame) === true)
     }
   }
 }
 
 /** Passes a runtime error in an assertion to the scope's handler, if there is one. The assertion then does not count as violated. */
-function separate(condition: Compiled, name: string, { brokeOff }: Scope): Compiled {
-  if (!brokeOff) return condition
+function catchingErrors(condition: Compiled, name: string, { onAssertionError }: Scope): Compiled {
+  if (!onAssertionError) return condition
   return frame => {
     try {
       return condition(frame)
     } catch (error) {
       if (!(error instanceof Breach)) throw error
-      brokeOff(name, error)
+      onAssertionError(name, error)
       return true
     }
   }
@@ -162,7 +162,7 @@ function compileTimer(stmt: TStmt & { kind: 'arm' | 'cancel' }, scope: Scope): C
 }
 
 /** Adds the range checks of its type to a value that is output or stored. */
-function ranged(type: Type, value: Compiled, stmt: TStmt, scope: Scope): Compiled {
+function rangeChecked(type: Type, value: Compiled, stmt: TStmt, scope: Scope): Compiled {
   if (type.kind === 'view' || !hasRange(type)) return value
   return frame => scope.ops.inRange(type as Shape, value(frame), at(stmt))
 }
@@ -209,7 +209,7 @@ function compileAssign(stmt: TStmt & { kind: 'assign' }, scope: Scope): (frame: 
   const keys = path.map(step => (step.kind === 'key' ? compile(step.key, scope) : undefined))
   const state = 'field' in target
   const right = compileValue(stmt.value, scope)
-  const value = state ? ranged(endOf(stmt), right as Compiled, stmt, scope) : (right as Compiled)
+  const value = state ? rangeChecked(endOf(stmt), right as Compiled, stmt, scope) : (right as Compiled)
   const read: Compiled = state
     ? frame => work(frame).state[target.field]
     : local(scope.index((target as { slot: string }).slot))
@@ -295,12 +295,12 @@ function compileRoutineCall(call: RoutineCall, scope: Scope): (frame: Frame) => 
   const args = call.args.map(arg => compile(arg, scope))
   const { routine } = call
   // A body captures the handler of assertion errors, so the cache is bypassed if there is one.
-  let body = scope.brokeOff ? undefined : routines.get(routine)
+  let body = scope.onAssertionError ? undefined : routines.get(routine)
   if (!body) {
-    const inner = new Scope(scope.program, scope.file, scope.brokeOff)
+    const inner = new Scope(scope.program, scope.file, scope.onAssertionError)
     for (const param of routine.params) inner.index(param.slot)
     body = compileBody(routine.body, inner, 'routine')
-    if (!scope.brokeOff) routines.set(routine, body)
+    if (!scope.onAssertionError) routines.set(routine, body)
   }
   const run = body
   return frame => run({ locals: args.map(arg => arg(frame)), x: frame.x, world: undefined })

@@ -145,15 +145,15 @@ export function* expressionsOf(fn: TFn): Generator<TExpr> {
 }
 
 // Cached, because many models share a machine.
-const asking = new WeakMap<TMachine, boolean>()
+const usesLeftCache = new WeakMap<TMachine, boolean>()
 
 /** Whether a machine uses `left(t)`, the remaining time of a timer. */
 export function asksLeft(machine: TMachine): boolean {
-  const known = asking.get(machine)
+  const known = usesLeftCache.get(machine)
   if (known !== undefined) return known
   const bodies = [...machine.handlers, ...machine.routines].map(one => one.body)
   const asks = bodies.some(body => [...expressionsIn(body)].some(expr => expr.kind === 'left'))
-  asking.set(machine, asks)
+  usesLeftCache.set(machine, asks)
   return asks
 }
 

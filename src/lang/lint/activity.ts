@@ -6,7 +6,7 @@ export interface Activity {
   readonly handlers: ReadonlySet<THandler>
   /** The names of the messages that may be sent. */
   readonly sent: ReadonlySet<string>
-  readonly comes: (machine: TMachine, handler: THandler) => boolean
+  readonly canOccur: (machine: TMachine, handler: THandler) => boolean
   /** Whether a field, or `phase`, may be assigned. */
   readonly writes: (machine: string, field: string) => boolean
 }
@@ -22,10 +22,10 @@ export function activityOf(model: TModel, acts: readonly TAct[] = []): Activity 
     ...signalsOfWorld(model, acts).map(name => `signal ${name}`),
     ...machines.map(one => `phase ${one.name}.${one.phases[0]}`),
   ])
-  const comes = ({ name }: TMachine, { input, shape }: THandler) =>
+  const canOccur = ({ name }: TMachine, { input, shape }: THandler) =>
     !shape || facts.has(input === 'timer' ? `timer ${name}.${shape.name}` : `${input} ${shape.name}`)
   const enabled = (machine: TMachine, handler: THandler) =>
-    comes(machine, handler) &&
+    canOccur(machine, handler) &&
     (handler.phases.length === 0 || handler.phases.some(phase => facts.has(`phase ${machine.name}.${phase}`)))
   const handlers = new Set<THandler>()
   for (let known = -1; known < handlers.size; ) {
@@ -40,7 +40,7 @@ export function activityOf(model: TModel, acts: readonly TAct[] = []): Activity 
   const sent = new Set(
     machines.flatMap(one => one.sends.map(({ name }) => name)).filter(name => facts.has(`message ${name}`)),
   )
-  return { handlers, sent, comes, writes: (machine, field) => facts.has(`field ${machine}.${field}`) }
+  return { handlers, sent, canOccur, writes: (machine, field) => facts.has(`field ${machine}.${field}`) }
 }
 
 /** The signals that the world injects. An operator with a budget of 0 counts, since it marks a signal as omitted on purpose. */
@@ -54,11 +54,11 @@ function signalsOfWorld({ world }: TModel, acts: readonly TAct[]): string[] {
 }
 
 // Many models share a machine, and many handlers a routine.
-const remembered = new WeakMap<TBlock, ReadonlySet<string>>()
+const factsCache = new WeakMap<TBlock, ReadonlySet<string>>()
 
 /** The possible effects of a body, including those of the routines that it calls. */
 export function factsOf(machine: string, body: TBlock): ReadonlySet<string> {
-  const known = remembered.get(body)
+  const known = factsCache.get(body)
   if (known) return known
   const facts = new Set<string>()
   const visit = (stmt: TStmt): void => {
@@ -68,7 +68,7 @@ export function factsOf(machine: string, body: TBlock): ReadonlySet<string> {
     for (const block of partsOfStmt(stmt).blocks) block.forEach(visit)
   }
   body.forEach(visit)
-  remembered.set(body, facts)
+  factsCache.set(body, facts)
   return facts
 }
 

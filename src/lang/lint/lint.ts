@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { TModel, TProgram } from '../typed.ts'
 import { activityOf } from './activity.ts'
-import { deadGuards, deadHandlers, ofWorld } from './unreachable.ts'
-import { emptyProperties, ofMutant, unjudged } from './vacuous.ts'
+import { deadGuards, deadHandlers, lintWorld } from './unreachable.ts'
+import { vacuousProperties, lintMutant, uncheckedProperties } from './vacuous.ts'
 
 /**
  * Warns about a well-typed program whose search would prove less than it seems to. `baseOf` maps each derived model to its base. A base
@@ -18,13 +18,13 @@ export function lint(program: TProgram, baseOf: ReadonlyMap<string, string>): Di
     expect.verdict === undefined ? !bases.has(name) : expect.verdict !== 'vacuous'
   const searched = models.filter(one => isSearched(one.model))
   return [
-    ...searched.flatMap(ofWorld),
-    ...emptyProperties(searched, ({ name }) => models.find(one => one.model.name === baseOf.get(name))?.model),
+    ...searched.flatMap(lintWorld),
+    ...vacuousProperties(searched, ({ name }) => models.find(one => one.model.name === baseOf.get(name))?.model),
     ...deadHandlers([...models, ...played]),
     ...modules.flatMap(one => [
-      ...one.machines.flatMap(unjudged),
+      ...one.machines.flatMap(uncheckedProperties),
       ...one.machines.flatMap(deadGuards),
-      ...one.mutants.flatMap(ofMutant),
+      ...one.mutants.flatMap(lintMutant),
     ]),
   ]
 }

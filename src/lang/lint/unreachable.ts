@@ -10,12 +10,12 @@ export interface Analysed {
 }
 
 /** Warns about missing links and impossible restarts. */
-export function ofWorld({ model, activity }: Analysed): Diagnostic[] {
+export function lintWorld({ model, activity }: Analysed): Diagnostic[] {
   const { transport, faults, schedule, gone, running } = model.world
   const found: Diagnostic[] = []
-  const say = (code: string, message: string, hint: string) => found.push(warning(code, model, message, hint))
+  const warn = (code: string, message: string, hint: string) => found.push(warning(code, model, message, hint))
   if (transport === 'none' && activity.sent.size > 0)
-    say(
+    warn(
       'MU080',
       `the world of ${model.name} has no links, so ${quoted(activity.sent)} can never arrive`,
       'add `world { links datagram }`',
@@ -23,7 +23,7 @@ export function ofWorld({ model, activity }: Analysed): Diagnostic[] {
   const stops =
     faults.crashes > 0 || gone || running || transport === 'views' || schedule.some(act => act.kind === 'crash')
   if (faults.restarts > 0 && !stops)
-    say('MU081', `\`restarts\` can never happen in ${model.name}: no node goes down`, 'add `crashes <= 1`')
+    warn('MU081', `\`restarts\` can never happen in ${model.name}: no node goes down`, 'add `crashes <= 1`')
   return found
 }
 
@@ -45,7 +45,7 @@ export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
         dead(
           machine,
           handler,
-          own.some(one => one.activity.comes(machine, handler)),
+          own.some(one => one.activity.canOccur(machine, handler)),
         ),
       )
   })
@@ -69,28 +69,28 @@ export function deadGuards({ handlers, file }: TMachine): Diagnostic[] {
     // A preceding statement may have changed the phase.
     const known = (i: number) => (leading < 0 || i < leading ? phases : undefined)
     return body
-      .filter((stmt, i) => stmt.kind === 'when' && isNever(stmt.condition, known(i)))
+      .filter((stmt, i) => stmt.kind === 'when' && isAlwaysFalse(stmt.condition, known(i)))
       .map(({ span }) =>
         warning('MU081', { file, span }, 'this guard never holds here: the code after it is unreachable'),
       )
   })
 }
 
-function isNever(expr: TExpr, phases: readonly string[] | undefined): boolean {
+function isAlwaysFalse(expr: TExpr, phases: readonly string[] | undefined): boolean {
   if (expr.kind === 'literal') return expr.value === false
   if (expr.kind !== 'binary') return false
   const { op, left, right } = expr
-  if (op === 'and') return isNever(left, phases) || isNever(right, phases)
+  if (op === 'and') return isAlwaysFalse(left, phases) || isAlwaysFalse(right, phases)
   if (left.kind === 'local' && right.kind === 'local')
     return left.slot === right.slot && ['lt', 'gt', 'ne'].includes(op)
   return op === 'eq' && left.kind === 'phase' && right.kind === 'case' && phases?.includes(right.name) === false
 }
 
-function dead({ file, kind }: TMachine, { input, shape, phases, span }: THandler, comes: boolean): Diagnostic {
+function dead({ file, kind }: TMachine, { input, shape, phases, span }: THandler, canOccur: boolean): Diagnostic {
   const name = shape?.name ?? input
   const because = (why: string, hint?: string) =>
     warning('MU085', { file, span }, `\`on ${name}\` can never happen: ${why}`, hint)
-  if (comes)
+  if (canOccur)
     return because(input === 'start' ? 'a machine starts in its first phase' : `no model reaches ${quoted(phases)}`)
   if (input === 'timer') return because('no reachable handler arms the timer', `add \`on start { arm ${name} }\``)
   if (input === 'message') return because('no reachable handler sends it')

@@ -8,7 +8,7 @@ import type { Analysed } from './unreachable.ts'
 import { quoted, warning } from './warning.ts'
 
 /** Warns about properties that are vacuous in every model that has them. */
-export function emptyProperties(
+export function vacuousProperties(
   models: readonly Analysed[],
   baseOf: (model: TModel) => TModel | undefined,
 ): Diagnostic[] {
@@ -17,7 +17,7 @@ export function emptyProperties(
     for (const property of analysed.model.properties) {
       const place = `${property.file} ${property.span.start}`
       if (found.has(place) && !found.get(place)) continue
-      const why = !isSwitchedOff(property, analysed.model, baseOf) && whyEmpty(property, analysed)
+      const why = !isSwitchedOff(property, analysed.model, baseOf) && vacuityReason(property, analysed)
       found.set(place, why ? warning('MU082', property, `\`${property.name}\` is vacuous: ${why}`) : undefined)
     }
   return [...found.values()].filter(one => one !== undefined)
@@ -33,7 +33,7 @@ function isSwitchedOff(property: TProperty, model: TModel, baseOf: (model: TMode
   )
 }
 
-function whyEmpty({ condition, goal }: TProperty, { model, activity }: Analysed): string | undefined {
+function vacuityReason({ condition, goal }: TProperty, { model, activity }: Analysed): string | undefined {
   for (const { source } of condition.kind === 'quantified' ? condition.ranges : [])
     if (source.kind === 'group' && model.groups.some(one => one.name === source.group && one.count === 0))
       return `\`${source.group}\` has no nodes`
@@ -67,7 +67,7 @@ function pathOf(expr: TExpr): string | undefined {
   return base && [base, expr.kind, 'machine' in expr && expr.machine, 'name' in expr && expr.name].join()
 }
 
-export function unjudged({ kind, properties }: TMachine): Diagnostic[] {
+export function uncheckedProperties({ kind, properties }: TMachine): Diagnostic[] {
   return (kind === 'machine' ? properties : []).map(one =>
     warning(
       'MU082',
@@ -78,7 +78,7 @@ export function unjudged({ kind, properties }: TMachine): Diagnostic[] {
   )
 }
 
-export function ofMutant({ decl, models, file }: TMutant): Diagnostic[] {
+export function lintMutant({ decl, models, file }: TMutant): Diagnostic[] {
   const known = [
     'breach',
     'unhandled',

@@ -1,5 +1,5 @@
 import type { Random } from '../../core/random.ts'
-import type { Rule, Sign } from '../expected.ts'
+import type { Rule, GrammarSymbol } from '../expected.ts'
 import grammar from '../grammar.gen.ts'
 import { reserved } from '../lexer.ts'
 
@@ -16,7 +16,7 @@ const contextual = [
   ...new Set(
     rules
       .flatMap(rule => rule.symbols)
-      .flatMap(sign => (typeof sign === 'object' && sign.literal !== undefined ? [sign.literal] : []))
+      .flatMap(symbol => (typeof symbol === 'object' && symbol.literal !== undefined ? [symbol.literal] : []))
       .filter(word => /^[a-z]\w*$/i.test(word) && !reserved.has(word)),
   ),
 ]
@@ -35,22 +35,22 @@ export function sentences(random: Random): Sentences {
   for (const rule of rules) byName.set(rule.name, [...(byName.get(rule.name) ?? []), rule])
   const heights = heightsOf(byName)
   const height = (rule: Rule) =>
-    1 + Math.max(0, ...rule.symbols.map(sign => (typeof sign === 'string' ? (heights.get(sign) ?? 0) : 0)))
-  let room = 0
-  const derive = (sign: Sign, branches: number): string[] => {
-    if (typeof sign !== 'string') {
-      room--
-      return [sign.literal ?? random.pick(samples[sign.type as string] as readonly string[])]
+    1 + Math.max(0, ...rule.symbols.map(symbol => (typeof symbol === 'string' ? (heights.get(symbol) ?? 0) : 0)))
+  let tokensLeft = 0
+  const derive = (symbol: GrammarSymbol, branches: number): string[] => {
+    if (typeof symbol !== 'string') {
+      tokensLeft--
+      return [symbol.literal ?? random.pick(samples[symbol.type as string] as readonly string[])]
     }
-    const all = byName.get(sign) as readonly Rule[]
-    const least = heights.get(sign)
-    const rule = random.pick(branches > 0 && room > 0 ? all : all.filter(one => height(one) === least))
+    const all = byName.get(symbol) as readonly Rule[]
+    const least = heights.get(symbol)
+    const rule = random.pick(branches > 0 && tokensLeft > 0 ? all : all.filter(one => height(one) === least))
     const left = rule.symbols.length > 1 ? branches - 1 : branches
     return rule.symbols.flatMap(one => derive(one, left))
   }
   return {
     sentence: (from, { branches, tokens }) => {
-      room = tokens
+      tokensLeft = tokens
       return derive(from, branches)
     },
   }
@@ -67,8 +67,8 @@ function heightsOf(byName: ReadonlyMap<string, readonly Rule[]>): Map<string, nu
           1 +
           Math.max(
             0,
-            ...rule.symbols.map(sign =>
-              typeof sign === 'string' ? (heights.get(sign) ?? Number.POSITIVE_INFINITY) : 0,
+            ...rule.symbols.map(symbol =>
+              typeof symbol === 'string' ? (heights.get(symbol) ?? Number.POSITIVE_INFINITY) : 0,
             ),
           )
         if (height < (heights.get(name) ?? Number.POSITIVE_INFINITY)) {
