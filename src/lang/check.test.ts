@@ -40,7 +40,7 @@ function damaged({ file, edits }: { file: number; edits: readonly { at: number; 
 }
 
 describe('the checker', () => {
-  test('takes the shipped specs without a word', () => {
+  test('accepts the shipped specs without diagnostics', () => {
     expect(check(sources).diagnostics).toEqual([])
   })
 
@@ -59,7 +59,7 @@ describe('the checker', () => {
     )
   })
 
-  test('says where a name that is not here is to be had, and else which is near', () => {
+  test('suggests an import for an unknown name, or else a similar name', () => {
     const { diagnostics } = check([
       { module: 'far/a', file: 'a.mu', text: 'type Seat = { row: int }\nsignal Sit(row: int)\n' },
       {
@@ -75,7 +75,7 @@ describe('the checker', () => {
     ])
   })
 
-  test('wants an int beside an int', () => {
+  test('requires an int as the other operand of an int', () => {
     const { diagnostics } = check([{ module: 'a', file: 'a.mu', text: 'fn f(n: int): int = n + true\n' }])
     expect(diagnostics.map(one => `${one.code} ${one.message}`)).toEqual(['MU030 this is bool, but int is expected'])
   })

@@ -33,7 +33,7 @@ const { program, diagnostics } = check([{ module: 'test', file: 'test.mu', text 
 if (!program) throw new Error(diagnostics.map(one => one.message).join('\n'))
 const [machine] = program.modules.get('test')?.machines ?? []
 
-/** What each call of `on Go` is known to come to, by the name of the function. */
+/** The constant value of each call in `on Go`, if it has one, by function name. */
 function known(votes: readonly number[], context: Omit<MachineContext, 'machine'>): Record<string, unknown> {
   const one = machine as TMachine
   const constants = new ConstantPropagation({ votes: new List([...votes]) }, { machine: one, ...context })
@@ -42,21 +42,21 @@ function known(votes: readonly number[], context: Omit<MachineContext, 'machine'
   return Object.fromEntries(calls.map(call => [call.fn.name, constants.value(call)]))
 }
 
-describe('what a configuration settles', () => {
+describe('constant propagation', () => {
   const withoutReload = { program, canOccur: (by: TMachine['handlers'][number]) => by.shape?.name !== 'Reload' }
 
-  it('is worked out through functions of fields that stay as they are', () => {
+  it('evaluates functions of constant fields', () => {
     expect(known([1, 1, 1], withoutReload)).toMatchObject({ breaksTies: false })
     expect(known([1, 1], withoutReload)).toMatchObject({ breaksTies: true })
   })
-  it('is nothing of who a node is, of what changes, of what is given, nor what cannot be worked out', () => {
+  it('skips calls that read `self`, mutable fields or locals, or that fail', () => {
     const { breaksTies: _, ...others } = known([1, 1, 1], withoutReload)
     expect(others).toEqual({ isFirst: undefined, hasMet: undefined, each: undefined, halves: undefined })
   })
-  it('is not that where the field may be given another value', () => {
+  it('skips a field that may be reassigned', () => {
     expect(known([1, 1, 1], { program })).toMatchObject({ breaksTies: undefined })
   })
-  it('is not looked for without the program', () => {
+  it('evaluates no calls without the program', () => {
     expect(known([1, 1, 1], { canOccur: withoutReload.canOccur })).toMatchObject({ breaksTies: undefined })
   })
 })

@@ -17,7 +17,7 @@ const formatted = (text: string): string => {
 const remarks = (text: string) => [...text.matchAll(/\/\/\/? ?c(\d+)/g)].map(found => Number(found[1]))
 
 describe('the formatter', () => {
-  test('keeps every comment wherever it stands, and settles at once', () => {
+  test('preserves comments in any position, and is idempotent', () => {
     const dice = random(seed)
     const { sentence } = sentences(dice)
     for (let i = 0; i < runs; i++) {

@@ -152,7 +152,7 @@ machine M { // of the machine
 `)
   })
 
-  test('takes what documents nothing for a comment', () => {
+  test('treats a stray doc comment as an ordinary comment', () => {
     expect(formatted('signal S\n/// lost\n')).toBe('signal S\n// lost\n')
     expect(formatted('signal S /// behind\nsignal T\n')).toBe('signal S // behind\nsignal T\n')
   })

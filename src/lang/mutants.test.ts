@@ -25,7 +25,7 @@ machine Lamp {
 const file = { module: 'lamp', file: 'lamp.mu', text }
 const machine = () => check([file]).program?.modules.get('lamp')?.machines[0] as Parameters<typeof mutantsOf>[0]
 
-test('every operator finds its places, in the order of the text', () => {
+test('every mutation operator is applied, in source order', () => {
   const all = mutantsOf(machine(), text)
   expect(all.map(one => `${one.span.line} ${one.operator}`)).toEqual([
     ...[
@@ -51,7 +51,7 @@ test('every operator finds its places, in the order of the text', () => {
   ])
 })
 
-test('each is another text, which the checker takes', () => {
+test('each mutant changes the text and still type-checks', () => {
   const seen = new Set([text])
   for (const mutant of mutantsOf(machine(), text)) {
     const changed = applied(text, mutant)

@@ -33,13 +33,13 @@ const change = (...changes: [string, string][]) =>
   )
 
 describe('a change', () => {
-  test('finds its words whatever the layout, comments aside, and only in its machine', () => {
+  test('matches tokens regardless of layout and comments, and only in its machine', () => {
     const made = change(['on S{if a - b', 'on S { if a + b'], ['become   B', ''])
     const wanted = text.replace('a-b', 'a+b').replace('    become B\n', '')
     expect('text' in made && bare(parse(made.text, 'x').tree)).toEqual(bare(parse(wanted, 'x').tree))
   })
 
-  test('does not let words grow together', () => {
+  test('does not merge adjacent tokens', () => {
     const made = change(['-', 'mod'])
     expect('text' in made && parse(made.text, 'x').diagnostics).toEqual([])
   })

@@ -34,13 +34,13 @@ const errors = (text: string) =>
     .diagnostics.filter(one => one.severity === 'error')
     .map(one => one.message)
 
-test('an operator that speaks to nodes that do not listen is refused', () => {
+test('an operator signal that its nodes do not handle is rejected', () => {
   expect(errors(model('at any node'))).toEqual(['no machine of stones handles `Press`'])
   expect(errors(model('at stones'))).toEqual(['no machine of stones handles `Press`'])
   expect(errors(model('at lamps'))).toEqual([])
 })
 
-test('nodes that are gone after what none of them says are refused', () => {
+test('`gone after` a signal that no node emits is rejected', () => {
   const gone = (signal: string) => errors(model(`at lamps\n    gone after ${signal}`))
   expect(gone('Other')).toEqual(['no machine of these nodes emits `Other`'])
   expect(gone('Nothing')).toContain('`Nothing` is not a signal without fields')
@@ -48,7 +48,7 @@ test('nodes that are gone after what none of them says are refused', () => {
   expect(errors(says)).toEqual([])
 })
 
-test('a field that is named as what every node has is that of the machine where the machine is named', () => {
+test('a field qualified by its machine shadows the built-in field of a node', () => {
   const named = (field: string, property: string) =>
     model('at lamps')
       .replaceAll('n: int', `${field}: int`)

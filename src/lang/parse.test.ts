@@ -106,7 +106,7 @@ describe('a tree', () => {
     return tree?.items[0]
   }
 
-  test('has the places of its nodes, brackets aside', () => {
+  test('has node spans that exclude parentheses', () => {
     const text = 'const x: int =\n  (a + b) * c'
     const item = first(text)
     expect(item?.kind === 'const' && item.value.span).toEqual({ start: 17, end: 28, line: 2, column: 3 })

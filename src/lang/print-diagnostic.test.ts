@@ -15,7 +15,7 @@ const print = (text: string, ...diagnostics: Diagnostic[]) =>
   printDiagnostics(diagnostics, new Map([[file, text]]), { colour: false })
 
 describe('a printed diagnostic', () => {
-  test('names the place, shows the line, points at it, and gives the hint', () => {
+  test('has the position, the source line, carets and the hint', () => {
     const text = 'signal A\nconst x: int 5\n'
     expect(print(text, about(text, '5', { message: 'expected `=`', hint: 'write =' }))).toBe(
       'spec/x.mu:2:14: error MU001: expected `=`\n  const x: int 5\n               ^\n  hint: write =\n',
@@ -67,7 +67,7 @@ describe('a printed diagnostic', () => {
   })
 })
 
-test('several diagnostics are sorted by file and place', () => {
+test('several diagnostics are sorted by file and position', () => {
   const text = 'a\nb\nc\n'
   const places = printDiagnostics(
     [about(text, 'c'), about(text, 'a', { file: 'z.mu' }), about(text, 'a'), about(text, 'b', { severity: 'warning' })],

@@ -97,7 +97,7 @@ describe('an expression of a model', () => {
     expect(evaluate(property('sane'), world([calm, calm, calm], { connected: never }))).toBe(true)
   })
 
-  test('reads the state of monitors, and breaches with a place', () => {
+  test('reads the state of monitors, and reports the position of a runtime error', () => {
     expect(evaluate(property('bounded'), world([calm, calm, calm]), 'x.mu')).toBe(true)
     expect(evaluate(property('bounded'), world([calm, calm, calm], { monitorField: () => 9 }))).toBe(false)
     const zero = world([{ ...calm, n: 0 }, calm, calm])

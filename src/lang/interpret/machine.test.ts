@@ -93,7 +93,7 @@ describe('a machine run from its tree', () => {
       ignore t in B because "not now"
     }`
 
-  test('fields of other phases go back to what they were at first', () => {
+  test('fields of other phases are reset to their initial values', () => {
     const m = load(phased)
     m.step({ kind: 'start' })
     m.step(signal('Go'))
@@ -113,7 +113,7 @@ describe('a machine run from its tree', () => {
     expect(m.state().armed).toEqual(setOf([]))
   })
 
-  test('what is durable outlives a crash, the rest is as at first', () => {
+  test('durable fields survive a crash, and the others are reset', () => {
     const m = load(phased)
     m.step(signal('Go'))
     const kept = m.machine.initial(m.context, m.state() as never)
@@ -155,7 +155,7 @@ describe('a machine run from its tree', () => {
   })
 })
 
-describe('a breach names the place and what failed', () => {
+describe('a runtime error gives its position and cause', () => {
   const cases: [string, string][] = [
     ['let m: map<int, int> = {}  n := m[n]', 'no key 0'],
     ['let l = [1]  n := l[n + 1]', 'no item 1 in a list of 1'],

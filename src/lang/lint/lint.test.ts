@@ -60,7 +60,7 @@ describe('before the search', () => {
     expect(said(text)).toEqual([])
   })
 
-  test('two messages of one name in a stack are told', () => {
+  test('two messages of one name in a stack are reported', () => {
     const other = 'use m0: Server  message Ask(n: int)  machine Own { ignore Ask }  stack Servers = Server, Own'
     expect(said(service, other)).toEqual([expect.stringContaining('different declarations by `Ask`')])
   })
