@@ -21,30 +21,35 @@ export type Rules = Readonly<Record<string, readonly Rule[]>>
 
 /** The descriptions of nonterminals in error messages. Other nonterminals are expanded to their first symbols. */
 const names: Readonly<Record<string, string>> = {
-  ...{
-    item: 'a declaration',
-    part: 'a part of the machine',
-    modelPart: 'a part of the model',
-    world: 'a clause of the world',
-  },
-  ...{
-    act: 'an action',
-    fault: 'an action',
-    type: 'a type',
-    pattern: 'a pattern',
-    stmtArm: 'an arm',
-    arm: 'an arm',
-    field: 'a field',
-  },
-  ...{ stmt: 'a statement', ifStmt: 'a statement', ret: '`return`', link: 'an option of the links', any: 'a name' },
+  item: 'a declaration',
+  part: 'a part of the machine',
+  modelPart: 'a part of the model',
+  world: 'a clause of the world',
+  act: 'an action',
+  fault: 'an action',
+  type: 'a type',
+  pattern: 'a pattern',
+  stmtArm: 'an arm',
+  arm: 'an arm',
+  field: 'a field',
+  stmt: 'a statement',
+  ifStmt: 'a statement',
+  ret: '`return`',
+  link: 'an option of the links',
+  any: 'a name',
 }
 const expressions =
   'expr open impC impO orC orO andC andO notC notO cmp alt add mul unary withx postfix prim source'.split(' ')
 const expressionRules: ReadonlySet<string> = new Set(expressions)
 
 const kinds: Readonly<Record<string, string>> = {
-  ...{ name: 'a name', Name: 'a name in upper case', number: 'a number', text: 'a string in double quotes' },
-  ...{ code: 'code in backquotes', duration: 'a duration such as 5s', float: 'a number' },
+  name: 'a name',
+  Name: 'a name in upper case',
+  number: 'a number',
+  text: 'a string in double quotes',
+  code: 'code in backquotes',
+  duration: 'a duration such as 5s',
+  float: 'a number',
 }
 
 const operators: ReadonlySet<string> = new Set(

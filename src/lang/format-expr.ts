@@ -21,17 +21,27 @@ const levels = {
 }
 
 const levelOfOp: Readonly<Record<BinaryOp, number>> = {
-  ...{ implies: levels.implies, or: levels.or, and: levels.and, '??': levels.alternative },
-  ...{ '==': levels.compare, '!=': levels.compare, '<': levels.compare, '<=': levels.compare, '>': levels.compare },
-  ...{
-    '>=': levels.compare,
-    in: levels.compare,
-    'not in': levels.compare,
-    subset: levels.compare,
-    meets: levels.compare,
-  },
-  ...{ '+': levels.sum, '-': levels.sum, '*': levels.product, '/': levels.product, div: levels.product },
-  ...{ mod: levels.product, '&': levels.product },
+  implies: levels.implies,
+  or: levels.or,
+  and: levels.and,
+  '??': levels.alternative,
+  '==': levels.compare,
+  '!=': levels.compare,
+  '<': levels.compare,
+  '<=': levels.compare,
+  '>': levels.compare,
+  '>=': levels.compare,
+  in: levels.compare,
+  'not in': levels.compare,
+  subset: levels.compare,
+  meets: levels.compare,
+  '+': levels.sum,
+  '-': levels.sum,
+  '*': levels.product,
+  '/': levels.product,
+  div: levels.product,
+  mod: levels.product,
+  '&': levels.product,
 }
 
 /** The context of an expression: its minimum precedence, and whether it may be open to the right (`isOpen`). */

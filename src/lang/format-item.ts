@@ -132,7 +132,7 @@ function routineDoc(trivia: Trivia, routine: RoutineDecl): Doc {
   return ['routine ', name, params, result, ' ', stop, blockDoc(trivia, routine.body)]
 }
 
-export function partDoc(trivia: Trivia, part: MachinePart): Doc {
+function partDoc(trivia: Trivia, part: MachinePart): Doc {
   switch (part.kind) {
     case 'config':
     case 'durable':

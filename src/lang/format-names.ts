@@ -53,7 +53,7 @@ export function typeDoc(trivia: Trivia, type: TypeExpr): Doc {
   }
 }
 
-export function paramDoc(trivia: Trivia, param: Param): Doc {
+function paramDoc(trivia: Trivia, param: Param): Doc {
   const name = identDoc(trivia, param.name)
   return [name, ': ', typeDoc(trivia, param.type), param.fallback ? [' = ', patternDoc(trivia, param.fallback)] : '']
 }

@@ -16,7 +16,7 @@ export function blockDoc(trivia: Trivia, block: Block): Doc {
   return group(['{', indent(softened(inner)), line, '}'], shortLine)
 }
 
-function isEmpty(doc: Doc): boolean {
+export function isEmpty(doc: Doc): boolean {
   return doc === '' || (Array.isArray(doc) && doc.every(isEmpty))
 }
 

@@ -61,7 +61,7 @@ interface Element {
   readonly doc?: readonly string[]
 }
 
-export interface StackOptions<E> {
+interface StackOptions<E> {
   readonly print: (element: E) => Doc
   /** The end offset of the list. Comments before it belong to the list. */
   readonly end: number

@@ -2,7 +2,7 @@ import { type Doc, render } from './format-doc.ts'
 import { exprDoc } from './format-expr.ts'
 import { docLines, triviaOf, noTrivia, stack } from './format-trivia.ts'
 import { itemDoc, useDoc } from './format-item.ts'
-import { stmtDoc } from './format-stmt.ts'
+import { isEmpty, stmtDoc } from './format-stmt.ts'
 import type { Expr, FileTree, Item, Stmt } from './tree.ts'
 
 /**
@@ -41,8 +41,4 @@ const large: ReadonlySet<Item['kind']> = new Set<Item['kind']>(['machine', 'moni
 /** Whether a blank line is forced between two declarations. Elsewhere the author's blank lines are kept. */
 function apart(a: Item, b: Item): boolean {
   return large.has(a.kind) || large.has(b.kind)
-}
-
-function isEmpty(doc: Doc): boolean {
-  return doc === '' || (Array.isArray(doc) && doc.every(isEmpty))
 }

@@ -24,7 +24,7 @@ import type {
 export class Influence {
   readonly #machine: TMachine
   readonly #constants: ConstantPropagation
-  readonly #comes: (handler: THandler) => boolean
+  readonly #canOccur: (handler: THandler) => boolean
   readonly #isObserved: (signal: string) => boolean
   readonly #variants: Made
   /** The fields in the cone. `#slots` holds the relevant locals of each body. */
@@ -47,7 +47,7 @@ export class Influence {
   ) {
     this.#machine = machine
     this.#constants = new ConstantPropagation(config, { machine, canOccur, program })
-    this.#comes = canOccur
+    this.#canOccur = canOccur
     this.#isObserved = isObserved
     this.#variants = variants
     this.#fields = new Set(seen)
@@ -71,7 +71,7 @@ export class Influence {
   /** Whether a field of an input is in the cone of influence. */
   asks(signal: string, field: string): boolean {
     return this.#machine.handlers.some(handler => {
-      if (handler.shape?.name !== signal || !this.#comes(handler)) return false
+      if (handler.shape?.name !== signal || !this.#canOccur(handler)) return false
       const bind = handler.binds.find(one => one.field === field)
       return handler.whole !== undefined || (bind !== undefined && this.#has(handler, bind.slot.slot))
     })

@@ -1,6 +1,6 @@
 type Report = (code: string, message: string, hint?: string) => void
 
-export interface NumberToken {
+interface NumberToken {
   readonly type: 'number' | 'float' | 'duration'
   readonly value: number
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 
-export interface PrintOptions {
+interface PrintOptions {
   readonly colour: boolean
 }
 

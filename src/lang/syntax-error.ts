@@ -128,20 +128,23 @@ function endOf(tokens: readonly Token[]): Span {
 
 /** The keywords that begin a declaration, each with the type of token that must follow it. */
 const itemWords: Readonly<Record<string, Token['type']>> = {
-  ...{
-    use: 'name',
-    export: 'name',
-    const: 'name',
-    fn: 'name',
-    scenario: 'text',
-    type: 'Name',
-    epoch: 'Name',
-    opaque: 'Name',
-    signal: 'Name',
-    ordered: 'name',
-    part: 'name',
-  },
-  ...{ message: 'Name', machine: 'Name', monitor: 'Name', stack: 'Name', model: 'Name', mutant: 'Name' },
+  use: 'name',
+  export: 'name',
+  const: 'name',
+  fn: 'name',
+  scenario: 'text',
+  type: 'Name',
+  epoch: 'Name',
+  opaque: 'Name',
+  signal: 'Name',
+  ordered: 'name',
+  part: 'name',
+  message: 'Name',
+  machine: 'Name',
+  monitor: 'Name',
+  stack: 'Name',
+  model: 'Name',
+  mutant: 'Name',
 }
 
 function startsLine(tokens: readonly Token[], at: number): boolean {

@@ -58,7 +58,7 @@ export interface CaseDecl extends TreeNode {
   readonly fields: readonly CaseField[]
 }
 
-export interface CaseField extends TreeNode {
+interface CaseField extends TreeNode {
   readonly name?: Ident
   readonly type: TypeExpr
 }
@@ -234,7 +234,7 @@ export type Stmt =
   | (TreeNode & { readonly kind: 'return'; readonly value?: Rhs })
 
 /** The whole right side may be a call of a routine; the checker decides whether a `call` is one. */
-export type Rhs = Expr
+type Rhs = Expr
 
 /** An assignment target such as `known[peer].votes`: a variable and a path into it. */
 export interface Place extends TreeNode {

@@ -40,23 +40,19 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   const machine: MachineScope = {
     members: members.filter(one => one.source !== undefined).map(one => declaredAs({ name: one.text }, one)),
     settings: configs.map(one => declaredAs({ name: one.name.text }, one.name)),
-    ...{
-      name: decl.name.text,
-      monitor: decl.kind === 'monitor',
-      config: new Map(),
-      fields: new Map(),
-      timers: new Map(),
-    },
+    name: decl.name.text,
+    monitor: decl.kind === 'monitor',
+    config: new Map(),
+    fields: new Map(),
+    timers: new Map(),
     phase: phases.length > 0 ? phaseType(decl) : undefined,
-    ...{
-      fns: new Map(),
-      routines: new Map(),
-      sites: [],
-      sends: new Set(),
-      emits: new Set(),
-      read: new Set(),
-      written: new Set(),
-    },
+    fns: new Map(),
+    routines: new Map(),
+    sites: [],
+    sends: new Set(),
+    emits: new Set(),
+    read: new Set(),
+    written: new Set(),
   }
   const scope = fresh({ program, module, machine })
   const at = ({ span }: { readonly span: Span }): Scope => scopeAt(scope, span)
@@ -98,18 +94,19 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   )
   const ignores = parts('ignores')
   const made: TMachine = {
-    ...{
-      kind: decl.kind,
-      name: decl.name.text,
-      module: module.name,
-      file: module.file,
-      doc: decl.doc,
-      span: decl.span,
-      decl,
-    },
+    kind: decl.kind,
+    name: decl.name.text,
+    module: module.name,
+    file: module.file,
+    doc: decl.doc,
+    span: decl.span,
+    decl,
     hash: hashOf(program, module, written, included),
     included: included.map(part => ({ file: part.module.file, span: part.decl.span })),
-    ...{ config, phases: phases.map(one => one.text), state, timers: timers.map(one => one.made) },
+    config,
+    phases: phases.map(one => one.text),
+    state,
+    timers: timers.map(one => one.made),
     requires: parts('require').map(part => ({
       condition: exprOf(at(part), part.condition, bool),
       reason: part.reason,
@@ -117,17 +114,17 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
     })),
     fns: [...machine.fns.values()].map(one => one.fn),
     routines: [...machine.routines.values()],
-    ...{
+    handlers,
+    ignores: coverage(
+      scope,
+      decl,
       handlers,
-      ignores: coverage(
-        scope,
-        decl,
-        handlers,
-        ignores,
-        phases.map(one => one.text),
-      ),
-    },
-    ...{ sends: [...machine.sends], emits: [...machine.emits], sites: machine.sites },
+      ignores,
+      phases.map(one => one.text),
+    ),
+    sends: [...machine.sends],
+    emits: [...machine.emits],
+    sites: machine.sites,
     properties: parts('property').map(part => propertyStub(at(part), part, decl.name.text)),
   }
   warnUnused(scope, machine, decl)

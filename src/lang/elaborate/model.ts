@@ -158,15 +158,13 @@ export function elaborateModel(
     ),
   ])
   const made: TModel = {
-    ...{
-      name: decl.name.text,
-      module: module.name,
-      file: module.file,
-      span: decl.span,
-      doc: decl.doc,
-      groups,
-      monitors,
-    },
+    name: decl.name.text,
+    module: module.name,
+    file: module.file,
+    span: decl.span,
+    doc: decl.doc,
+    groups,
+    monitors,
     world: worldOf(program, model, all('world')),
     properties,
     fair: last('fair').flatMap(({ part, module: of }) => fairOf({ program, module: of }, part)),

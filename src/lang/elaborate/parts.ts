@@ -9,7 +9,7 @@ import { refuseRepeats } from './repeats.ts'
 type Where = Pick<Scope, 'program' | 'module'>
 type Machine = MachineDecl | MonitorDecl
 
-export interface Included {
+interface Included {
   readonly module: Module
   readonly decl: PartDecl
 }

@@ -128,7 +128,7 @@ function recordExpr(scope: Scope, name: Ident, shape: RecordShape, args: readonl
 }
 
 /** The enum that has a variant: the expected type if it does, otherwise the only visible one. */
-export function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefined {
+function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefined {
   const target = wanted?.kind === 'option' ? wanted.of : wanted
   if (target?.kind === 'enum' && target.cases.some(one => isNamed(one, name.text))) return target
   if (recordNamed(scope.module, name.text)) return undefined
@@ -320,8 +320,7 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
       ? { kind: 'monitorField', monitor: monitor.name, name: field.name, type: field.shape, span }
       : failed(span)
   }
-  const base =
-    scope.model && !scope.configuring && expr.base.kind === 'number' ? infer(scope, expr.base) : infer(scope, expr.base)
+  const base = infer(scope, expr.base)
   if (base.type.kind === 'view' || (scope.model && !scope.configuring && expr.base.kind === 'number'))
     return dotOfView(scope, base, name, span)
   if (base.type.kind === 'record') {

@@ -19,8 +19,13 @@ export function refinementOf(scope: Scope, part: Refines, behaviourOf: Behaviour
     exprOf(scope, one.concrete, abstract[i]?.type ?? unknown, 'the left side of `as`'),
   )
   const side = (which: 'concrete' | 'abstract', items: readonly TExpr[]): TModelProperty => ({
-    ...{ temporal: 'refines', severity: 'error', name: part.name.text, doc: part.doc },
-    ...{ span: part.span, file: module.file, text: textOf(module, part) },
+    temporal: 'refines',
+    severity: 'error',
+    name: part.name.text,
+    doc: part.doc,
+    span: part.span,
+    file: module.file,
+    text: textOf(module, part),
     condition: { kind: 'list', items, type: unknown, span: part.span },
     mapped: part.mapping.map(one => excerpt(module, one[which].span)),
   })

@@ -5,7 +5,7 @@ import type { Block, Expr, FnDecl, Pattern, Place, Stmt } from '../tree.ts'
 type Of<T, Kind> = Extract<T, { readonly kind: Kind }>
 
 /** A condition `subject is pattern and rest` whose pattern binds names. */
-export interface BindingTest {
+interface BindingTest {
   readonly subject: Expr
   readonly pattern: Pattern
   readonly rest?: Expr

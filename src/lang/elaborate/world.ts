@@ -146,7 +146,8 @@ function linksOf(scope: Scope, clause: Extract<WorldClause, { kind: 'links' }>):
   const [notice] = option('notice')
   const shape = notice && noticeOf(scope, notice.signal)
   return {
-    ...{ lossy: budget('lossy'), duplicating: budget('duplicating') },
+    lossy: budget('lossy'),
+    duplicating: budget('duplicating'),
     ...(delay && { delay: { least: exprOf(scope, delay.least, time), most: exprOf(scope, delay.most, time) } }),
     ...(shape && { notice: shape }),
   }

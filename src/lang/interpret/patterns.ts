@@ -4,7 +4,7 @@ import type { TPattern } from '../typed.ts'
 import type { Frame, Scope } from './frame.ts'
 
 /** Tests a value against a pattern, and stores the pattern's bindings in the frame. */
-export type Matcher = (frame: Frame, value: Value) => boolean
+type Matcher = (frame: Frame, value: Value) => boolean
 
 export function compilePattern(pattern: TPattern, scope: Scope): Matcher {
   switch (pattern.kind) {

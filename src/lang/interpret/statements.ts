@@ -18,7 +18,7 @@ interface Exit {
 const left: Exit = { value: undefined }
 
 /** The kind of a body. Only a handler's own guards refuse its input. */
-export type BodyOf = 'handler' | 'routine' | 'fn'
+type BodyOf = 'handler' | 'routine' | 'fn'
 
 /** Compiles a body to a closure that yields its return value. */
 export function compileBody(block: TBlock, scope: Scope, of: BodyOf): (frame: Frame) => Value | undefined {
