@@ -2,7 +2,6 @@ import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import type { Token } from './token.ts'
 import type { Comment } from './tree.ts'
 
-/** A comment with its layout. */
 export interface LexedComment {
   readonly comment: Comment
   /** It begins with `///` and stands on a line of its own. */

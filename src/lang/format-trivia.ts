@@ -101,7 +101,6 @@ export function stack<E extends Element>(trivia: Trivia, elements: readonly E[],
   return out
 }
 
-/** Prints the `///` lines of a declaration. */
 export function docLines(trivia: Trivia, doc: readonly string[]): Doc {
   return trivia.docs ? doc.map(text => [`/// ${text}`.trimEnd(), newline]) : ''
 }

@@ -90,7 +90,6 @@ function isReported(last: Diagnostic | undefined, span: Span, text: string): boo
   return last?.span.line === span.line && /['#]/.test(text.charAt(last.span.start))
 }
 
-/** The first bracket that is nested too deeply. */
 function tooDeep(tokens: readonly Token[]): Token | undefined {
   let depth = 0
   for (const token of tokens) {

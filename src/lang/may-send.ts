@@ -22,7 +22,7 @@ export function maySend(
       if (handler.input === 'start' || (at !== undefined && !handler.phases.includes(at))) continue
       for (const stmt of reachableStatements(handler.body, new Set())) {
         if (stmt.kind === 'become') reached.add(stmt.phase)
-        if (stmt.kind === 'send') addReceivers(found, stmt.message, nodesOf(stmt.to, config))
+        if (stmt.kind === 'send') addSend(found, stmt.message, nodesOf(stmt.to, config))
       }
     }
   return found
@@ -39,7 +39,7 @@ function* reachableStatements(body: TBlock, seen: Set<TRoutine>): Generator<TStm
   }
 }
 
-function addReceivers(found: Map<string, Set<NodeId> | 'any'>, message: TExpr, to: ReadonlySet<NodeId> | undefined): void {
+function addSend(found: Map<string, Set<NodeId> | 'any'>, message: TExpr, to: ReadonlySet<NodeId> | undefined): void {
   const kinds = message.kind === 'record' ? [message.shape.name] : ['*']
   for (const kind of kinds) {
     const known = found.get(kind)

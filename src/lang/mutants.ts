@@ -70,7 +70,6 @@ function mutantsIn(members: readonly MachinePart[], file: string, text: string):
   )
 }
 
-/** The text with the mutant's edit. */
 export function applied(text: string, { span, to }: Mutant): string {
   // The spaces keep the replacement from merging with adjacent tokens.
   return `${text.slice(0, span.start)} ${to} ${text.slice(span.end)}`

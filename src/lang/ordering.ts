@@ -32,25 +32,25 @@ export function choiceById({ name, file }: TMachine, stmt: TStmt): Chosen | unde
 export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
   const chosen = all.filter(one => one.machine === machine.name)
   const fields = new Set(chosen.map(one => one.field))
-  const isChosenField = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
+  const isChosen = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
   const found: Telling[] = []
   const report = ({ span }: { readonly span: Span }) =>
     found.push({ file: span.file ?? machine.file, span, what: 'passes on a node that was chosen by its id' })
   const checkOperands = (exprs: Iterable<TExpr>) => {
-    for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isChosenField(part)) report(part)
+    for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isChosen(part)) report(part)
   }
   for (const { body } of [...machine.handlers, ...machine.routines]) {
     checkOperands(expressionsIn(body))
-    for (const stmt of statementsIn(body)) for (const expr of partsOfStmt(stmt).exprs) if (isChosenField(expr)) report(expr)
+    for (const stmt of statementsIn(body)) for (const expr of partsOfStmt(stmt).exprs) if (isChosen(expr)) report(expr)
   }
   for (const fn of machine.fns) {
     checkOperands(expressionsOf(fn))
-    if ('expr' in fn.body && isChosenField(fn.body.expr)) report(fn.body.expr)
+    if ('expr' in fn.body && isChosen(fn.body.expr)) report(fn.body.expr)
     if ('block' in fn.body)
       for (const stmt of statementsIn(fn.body.block))
-        for (const expr of partsOfStmt(stmt).exprs) if (isChosenField(expr)) report(expr)
+        for (const expr of partsOfStmt(stmt).exprs) if (isChosen(expr)) report(expr)
   }
-  for (const { of } of chosen) for (const expr of reached(of)) if (isChosenField(expr)) report(expr)
+  for (const { of } of chosen) for (const expr of reached(of)) if (isChosen(expr)) report(expr)
   return found
 }
 

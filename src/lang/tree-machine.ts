@@ -8,7 +8,6 @@ export interface TreeNode {
   readonly span: Span
 }
 
-/** An identifier as written. */
 export interface Ident extends TreeNode {
   readonly text: string
   /** Of a declaration as it is parsed: the text after `as`. */

@@ -27,7 +27,6 @@ export interface Const {
   value: TExpr | undefined
 }
 
-/** A file as it was parsed. */
 export interface SourceTree {
   readonly module: string
   readonly file: string
@@ -44,7 +43,6 @@ export interface SerialisedReference {
   readonly source: string
 }
 
-/** A file while it is being checked. */
 export interface Module {
   readonly name: string
   readonly file: string
@@ -136,39 +134,15 @@ export interface Scope {
   readonly usedSlots: Set<string>
 }
 
-export function report(
-  scope: { readonly program: Program; readonly module: Module },
-  code: string,
-  span: Span,
-  message: string,
-  hint?: string,
-): void {
-  scope.program.diagnostics.push({
-    severity: 'error',
-    code,
-    message,
-    file: span.file ?? scope.module.file,
-    span,
-    ...(hint && { hint }),
-  })
+function reporter(severity: 'error' | 'warning') {
+  return (scope: Pick<Scope, 'program' | 'module'>, code: string, span: Span, message: string, hint?: string): void => {
+    const file = span.file ?? scope.module.file
+    scope.program.diagnostics.push({ severity, code, message, file, span, ...(hint && { hint }) })
+  }
 }
 
-export function warn(
-  scope: { readonly program: Program; readonly module: Module },
-  code: string,
-  span: Span,
-  message: string,
-  hint?: string,
-): void {
-  scope.program.diagnostics.push({
-    severity: 'warning',
-    code,
-    message,
-    file: span.file ?? scope.module.file,
-    span,
-    ...(hint && { hint }),
-  })
-}
+export const report = reporter('error')
+export const warn = reporter('warning')
 
 export function failed(span: Span): TExpr {
   return { kind: 'literal', value: false, type: unknown, span }

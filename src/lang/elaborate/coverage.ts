@@ -95,7 +95,6 @@ export function coverage(
   return made
 }
 
-/** Warns about unused members of a machine. */
 export function warnUnused(scope: Scope, machine: MachineScope, decl: MachineDecl | MonitorDecl): void {
   for (const part of decl.parts) {
     if ((part.kind === 'fn' || part.kind === 'routine') && !machine.read.has(`${part.name.text}()`))

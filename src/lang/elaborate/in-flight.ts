@@ -7,7 +7,6 @@ import { listOf, nodeId } from './types.ts'
 
 const letters = new WeakMap<RecordShape, RecordShape>()
 
-/** `inFlight(Ping)`. */
 export function inFlightExpr(scope: Scope, { args, span }: Extract<Expr, { kind: 'call' }>): TExpr {
   if (!scope.model || scope.configuring) {
     report(

@@ -7,7 +7,6 @@ import { firstAt, refuseRepeatedNames } from './repeats.ts'
 import { named } from './source-names.ts'
 import { bool, isUnknown, join, show, unknown } from './types.ts'
 
-/** Checks a pattern against a type, and returns the scope extended by its bindings. */
 export function elaboratePattern(scope: Scope, pattern: Pattern, type: Type): { pattern: TPattern; scope: Scope } {
   refuseRepeatedNames(scope, namesIn(pattern))
   return patternOf(scope, pattern, type)

@@ -6,7 +6,6 @@ import { bindRanges, exprOf } from './expr.ts'
 import { sourceOf } from './repeats.ts'
 import { bool } from './types.ts'
 
-/** A property of a model or of a monitor. */
 export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
   const { ranges, scope: inner } = bindRanges(scope, part.each ?? [])
   const closed = (within: Scope, expr: Expr, what: string): TExpr => {

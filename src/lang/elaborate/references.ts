@@ -145,7 +145,6 @@ function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefi
   return found[0]
 }
 
-/** Parameters as `argsInOrder` takes them. */
 export function asFields(params: readonly Slot[]): { readonly name: string; readonly shape: Type }[] {
   return params.map(one => declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }))
 }

@@ -12,7 +12,6 @@ import { memberName, named } from './source-names.ts'
 import { callAsAssignment, ifAsMatch, withBoundGuards } from './sugar.ts'
 import { bool, duration, fits, int, isUnknown, nodeId, setOf, show, unknown } from './types.ts'
 
-/** Checks the statements of a block in order, each in the scope of the earlier bindings. */
 export function elaborateBlock(scope: Scope, block: Block): TStmt[] {
   let inner = scope
   const made: TStmt[] = []

@@ -118,7 +118,6 @@ function partOf(scope: Scope, machine: string, base: TExpr, written: Ident, span
 
 const configTypes = new WeakMap<TMachine, RecordShape>()
 
-/** The configuration of a machine as a record. */
 function configType(machine: TMachine): RecordShape {
   const known = configTypes.get(machine)
   if (known) return known

@@ -4,7 +4,6 @@ import { compile } from './expressions.ts'
 import { Scope, type World } from './frame.ts'
 import type { Compiled } from './operators.ts'
 
-/** The environment of an expression outside a machine. */
 export interface Environment extends World {
   readonly program: TProgram
   /** By slot; absent when the expression is closed. */

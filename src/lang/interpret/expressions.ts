@@ -60,7 +60,6 @@ export function compile(expr: TExpr, scope: Scope): Compiled {
   }
 }
 
-/** Compiles expressions that have subexpressions. */
 function compileCompound(expr: TExpr, scope: Scope): Compiled {
   const sub = (part: TExpr) => compile(part, scope)
   switch (expr.kind) {
@@ -113,7 +112,6 @@ function compileCompound(expr: TExpr, scope: Scope): Compiled {
   }
 }
 
-/** Compiles collection literals, comprehensions and indexing. */
 function compileCollection(expr: TExpr, scope: Scope): Compiled | undefined {
   const sub = (part: TExpr) => compile(part, scope)
   switch (expr.kind) {

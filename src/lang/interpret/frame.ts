@@ -38,7 +38,6 @@ export type AnyWork = Work<any, any>
 /** Receives the runtime error of an assertion, so that the other assertions of the step are still checked. */
 export type BrokeOff = (assertion: string, error: Breach) => void
 
-/** The context in which a tree is compiled to closures. */
 export class Scope {
   readonly program: TProgram
   readonly file: string

@@ -133,12 +133,10 @@ export function* statementsIn(block: TBlock): Generator<TStmt> {
   }
 }
 
-/** Every expression in a block. */
 export function* expressionsIn(block: TBlock): Generator<TExpr> {
   for (const stmt of statementsIn(block)) for (const expr of partsOfStmt(stmt).exprs) yield* within(expr)
 }
 
-/** Every expression in a function's body. */
 export function* expressionsOf(fn: TFn): Generator<TExpr> {
   if ('expr' in fn.body) yield* within(fn.body.expr)
   else yield* expressionsIn(fn.body.block)
