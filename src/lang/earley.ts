@@ -5,9 +5,9 @@ import type { Token } from './token.ts'
 
 export type Outcome =
   | { readonly kind: 'parsed'; readonly tree: unknown }
-  /** The token at this index cannot follow; past the last one, the text ends too early. */
+  /** The token at this index is unexpected. An index past the last token means that the input ended early. */
   | { readonly kind: 'stuck'; readonly at: number; readonly column: Column; readonly rules: Rules }
-  /** So many things end at this token that the text is nested beyond reason. */
+  /** The Earley column at this token exceeds `maxColumnStates`, so the text is nested too deeply. */
   | { readonly kind: 'deep'; readonly at: number }
 
 export type Start = 'file' | 'expr'
@@ -21,18 +21,18 @@ export interface Range {
 const compiled = grammar as unknown as nearley.CompiledRules
 const grammars: Partial<Record<Start, nearley.Grammar>> = {}
 
-/** Made when it is asked for first: what is known already is not parsed. */
+/** Builds the grammar lazily, since a run with cached syntax trees parses nothing. */
 function grammarOf(start: Start): nearley.Grammar {
   grammars[start] ??= nearley.Grammar.fromCompiled(start === 'file' ? compiled : { ...compiled, ParserStart: 'expr' })
   return grammars[start]
 }
 
 /** Columns of the shipped specs hold up to 82 states; each level of right-nested text (`not not …`) adds one to six. */
-const largestColumn = 1500
+const maxColumnStates = 1500
 
 /**
- * Runs the grammar over the tokens between two indices. It looks before it feeds a token, because nearley's own way of
- * reporting an error takes seconds on a long file. Throws when there are two parses: then the grammar is at fault.
+ * Parses a range of tokens. Each token is tested before nearley receives it, because nearley's own error report takes seconds on a long
+ * file. Throws if there are two parses, which means that the grammar is ambiguous.
  */
 export function earley(start: Start, tokens: readonly Token[], { from, to }: Range): Outcome {
   let at = from
@@ -46,7 +46,7 @@ export function earley(start: Start, tokens: readonly Token[], { from, to }: Ran
     next: (): Token | undefined => {
       const { table, current } = parser as unknown as { readonly table: readonly Column[]; readonly current: number }
       column = table[current] as Column
-      deep = column.states.length > largestColumn
+      deep = column.states.length > maxColumnStates
       const token = tokens[at]
       if (deep || !token || at >= to || !accepts(column, token)) return undefined
       at++

@@ -9,9 +9,9 @@ import type { Builtin, TExpr, TOp } from './typed.ts'
  * How a form behaves when node ids are permuted.
  * - `equivariant`: permuting its operands permutes its result.
  * - `compares`: the same, unless its operands contain node ids, which it orders.
- * - `enumerates`: the same, unless it goes through a set or map in the order of node ids.
- * - `bag`: like `equivariant`, and the order of a list that it is given does not matter.
- * - `inspected`: `Alike` has a rule of its own for it.
+ * - `enumerates`: the same, unless it iterates over a set or map in the order of node ids.
+ * - `bag`: like `equivariant`, and the order of a list operand does not matter.
+ * - `inspected`: `SymmetryAnalysis` has a rule of its own for it.
  */
 export type Permuted = 'equivariant' | 'compares' | 'enumerates' | 'bag' | 'inspected'
 
@@ -67,24 +67,65 @@ export const expressionForms: Readonly<Record<TExpr['kind'], readonly [Permuted,
 }
 
 export const operatorForms: Readonly<Record<TOp, Permuted>> = {
-  ...{ and: 'equivariant', or: 'equivariant', implies: 'equivariant', eq: 'equivariant', ne: 'equivariant' },
-  ...{ lt: 'compares', le: 'compares', gt: 'compares', ge: 'compares' },
-  ...{ inSet: 'equivariant', notInSet: 'equivariant', inMap: 'equivariant', notInMap: 'equivariant' },
-  ...{ inList: 'inspected', notInList: 'inspected' },
-  ...{ subset: 'equivariant', meets: 'equivariant', orElse: 'equivariant' },
-  ...{ add: 'equivariant', sub: 'equivariant', mul: 'equivariant', div: 'equivariant', mod: 'equivariant' },
-  ...{ fadd: 'equivariant', fsub: 'equivariant', fmul: 'equivariant', fdiv: 'equivariant' },
-  ...{ union: 'equivariant', without: 'equivariant', intersect: 'equivariant', concat: 'equivariant' },
-  ...{ mapPlus: 'equivariant', mapWithout: 'equivariant', mapKeep: 'equivariant' },
+  and: 'equivariant',
+  or: 'equivariant',
+  implies: 'equivariant',
+  eq: 'equivariant',
+  ne: 'equivariant',
+  lt: 'compares',
+  le: 'compares',
+  gt: 'compares',
+  ge: 'compares',
+  inSet: 'equivariant',
+  notInSet: 'equivariant',
+  inMap: 'equivariant',
+  notInMap: 'equivariant',
+  inList: 'inspected',
+  notInList: 'inspected',
+  subset: 'equivariant',
+  meets: 'equivariant',
+  orElse: 'equivariant',
+  add: 'equivariant',
+  sub: 'equivariant',
+  mul: 'equivariant',
+  div: 'equivariant',
+  mod: 'equivariant',
+  fadd: 'equivariant',
+  fsub: 'equivariant',
+  fmul: 'equivariant',
+  fdiv: 'equivariant',
+  union: 'equivariant',
+  without: 'equivariant',
+  intersect: 'equivariant',
+  concat: 'equivariant',
+  mapPlus: 'equivariant',
+  mapWithout: 'equivariant',
+  mapKeep: 'equivariant',
 } as const
 
 export const builtinForms: Readonly<Record<Builtin, Permuted>> = {
-  ...{ size: 'bag', toSet: 'bag', indices: 'bag', sum: 'inspected', min: 'inspected', max: 'inspected' },
-  ...{ least: 'compares', greatest: 'compares' },
-  ...{ first: 'enumerates', last: 'enumerates', values: 'enumerates', toList: 'enumerates' },
-  ...{ keys: 'equivariant', get: 'equivariant', append: 'equivariant', take: 'equivariant', drop: 'equivariant' },
-  ...{ before: 'equivariant', reverse: 'equivariant' },
-  ...{ abs: 'equivariant', float32: 'equivariant', rounded: 'equivariant' },
+  size: 'bag',
+  toSet: 'bag',
+  indices: 'bag',
+  sum: 'inspected',
+  min: 'inspected',
+  max: 'inspected',
+  least: 'compares',
+  greatest: 'compares',
+  first: 'enumerates',
+  last: 'enumerates',
+  values: 'enumerates',
+  toList: 'enumerates',
+  keys: 'equivariant',
+  get: 'equivariant',
+  append: 'equivariant',
+  take: 'equivariant',
+  drop: 'equivariant',
+  before: 'equivariant',
+  reverse: 'equivariant',
+  abs: 'equivariant',
+  float32: 'equivariant',
+  rounded: 'equivariant',
 } as const
 
 export function stateReadBy(expr: TExpr): StateRead {

@@ -1,34 +1,34 @@
 import { expressionsOf, partsOfStmt, within } from './interpret/walk.ts'
 import type { TBlock, TExpr, TFn, THandler, TMachine, TRoutine, TStmt, TValue } from './typed.ts'
 
-/** Fields that have a new value for certain. */
+/** The fields that are definitely assigned. */
 type Written = ReadonlySet<string>
 
 /**
- * The fields of a machine whose value makes no difference to a handler, nor to anybody after it: it gives each a new value before
- * it reads it, whatever way it goes. (Compilers call them dead.) None is told that is not so; some may be missed.
+ * Liveness analysis: the fields that are dead on entry to a handler, because every path assigns them before it reads them. The result is
+ * conservative: it may omit dead fields, but includes no live one.
  */
 export function overwrittenBy(machine: TMachine, { body }: THandler): ReadonlySet<string> {
   const liveness = new Liveness()
-  const written = liveness.handled(body)
+  const written = liveness.assignedBy(body)
   return new Set(machine.state.map(one => one.name).filter(name => written.has(name) && !liveness.read.has(name)))
 }
 
 class Liveness {
-  /** Fields that were read while they could have the value from before. */
+  /** The fields that may be read before they are assigned. */
   readonly read = new Set<string>()
   readonly #fns = new Map<TFn, ReadonlySet<string>>()
-  readonly #within = new Set<TRoutine>()
-  /** What was written wherever the present body can end early. */
-  #ends: Written[] = []
+  readonly #callStack = new Set<TRoutine>()
+  /** The assigned fields at each early exit of the current body. */
+  #exits: Written[] = []
 
-  /** What is written by the end of a body, whichever way it goes there. */
-  handled(body: TBlock): Written {
-    const outer = this.#ends
-    this.#ends = []
+  /** The fields that are assigned on every path through a body. */
+  assignedBy(body: TBlock): Written {
+    const outer = this.#exits
+    this.#exits = []
     const last = this.#block(body, new Set())
-    const all = inAll([last, ...this.#ends])
-    this.#ends = outer
+    const all = intersection([last, ...this.#exits])
+    this.#exits = outer
     return all
   }
 
@@ -51,21 +51,21 @@ class Liveness {
         return this.#value(stmt.call, before)
       case 'return': {
         const after = stmt.value ? this.#value(stmt.value, before) : before
-        this.#ends.push(after)
+        this.#exits.push(after)
         return after
       }
       case 'become':
-        // Fields of a phase begin anew: nothing is said of them.
-        this.#ends.push(new Set())
+        // A change of phase resets that phase's fields, so no field counts as assigned.
+        this.#exits.push(new Set())
         return before
       default: {
         const { exprs, blocks } = partsOfStmt(stmt)
         for (const one of exprs) this.#reads(one, before)
-        if (stmt.kind === 'when') this.#ends.push(before)
-        const ways = blocks.map(block => this.#block(block, before))
-        // A loop may have no round at all, and what has no other branch none.
-        const isWhole = stmt.kind === 'match' || (stmt.kind === 'if' && stmt.otherwise !== undefined)
-        return isWhole ? inAll(ways) : before
+        if (stmt.kind === 'when') this.#exits.push(before)
+        const branches = blocks.map(block => this.#block(block, before))
+        // A loop may run zero times, and an `if` without `else` may be skipped.
+        const isExhaustive = stmt.kind === 'match' || (stmt.kind === 'if' && stmt.otherwise !== undefined)
+        return isExhaustive ? intersection(branches) : before
       }
     }
   }
@@ -77,14 +77,14 @@ class Liveness {
     }
     for (const one of value.args) this.#reads(one, before)
     const { routine } = value
-    if (this.#within.has(routine)) return before
-    this.#within.add(routine)
-    const outer = this.#ends
-    this.#ends = []
+    if (this.#callStack.has(routine)) return before
+    this.#callStack.add(routine)
+    const outer = this.#exits
+    this.#exits = []
     const last = this.#block(routine.body, before)
-    const after = inAll([last, ...this.#ends])
-    this.#ends = outer
-    this.#within.delete(routine)
+    const after = intersection([last, ...this.#exits])
+    this.#exits = outer
+    this.#callStack.delete(routine)
     return new Set([...before, ...after])
   }
 
@@ -113,7 +113,7 @@ class Liveness {
   }
 }
 
-function inAll(ways: readonly Written[]): Written {
-  const [first = new Set<string>(), ...others] = ways
+function intersection(branches: readonly Written[]): Written {
+  const [first = new Set<string>(), ...others] = branches
   return new Set([...first].filter(name => others.every(one => one.has(name))))
 }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 import { earley, type Outcome, type Start } from './earley.ts'
 import { lex } from './lexer.ts'
-import { docLine, placeRemarks } from './remarks.ts'
+import { docLine, attachComments } from './comments.ts'
 import { itemStarts, lateUse, nextItem, syntaxError } from './syntax-error.ts'
 import type { Token } from './token.ts'
 import type { Expr, FileTree, Item, Use } from './tree.ts'
@@ -9,28 +9,28 @@ import type { Expr, FileTree, Item, Use } from './tree.ts'
 export interface Parsed {
   /** Absent when there is any error. */
   readonly tree: FileTree | undefined
-  /** By position. */
+  /** Sorted by position. */
   readonly diagnostics: readonly Diagnostic[]
-  /** Of each declaration what hashes are made of (`bareTexts`), where that is known already. */
+  /** The tokens of each declaration, for hashing (`bareTexts`), if they are cached. */
   readonly bare?: readonly string[]
 }
 
-/** Deeper trees would exhaust the stacks of those who walk them. */
-const deepestTree = 400
-/** A text with more errors than this is no spec. */
-const mostErrors = 50
+/** Deeper trees would overflow the stack in recursive traversals. */
+const maxTreeDepth = 400
+/** Parsing stops after this many errors. */
+const maxErrors = 50
 
 /**
- * Parses one file. Never throws, whatever the text is. After an error it goes on at the next declaration that begins a
- * line, so that one pass reports all of them.
+ * Parses one file, and never throws on invalid input. After an error it resumes at the next declaration that begins a line, so that one
+ * pass reports several errors.
  */
 export function parse(text: string, file: string): Parsed {
   const lexed = lex(text, file)
-  const mistakes: Mistakes = { start: 'file', file, tokens: lexed.tokens, found: [...lexed.diagnostics] }
-  const { uses, items } = readItems(mistakes)
-  if (mistakes.found.length > 0) return { tree: undefined, diagnostics: sorted(mistakes) }
+  const state: ParseState = { start: 'file', file, tokens: lexed.tokens, found: [...lexed.diagnostics] }
+  const { uses, items } = readItems(state)
+  if (state.found.length > 0) return { tree: undefined, diagnostics: sorted(state) }
   const span = { start: 0, end: text.length, line: 1, column: 1 }
-  const { comments, gaps } = placeRemarks(lexed, documentedStarts(items))
+  const { comments, gaps } = attachComments(lexed, documentedStarts(items))
   const tree: FileTree = { kind: 'file', doc: lexed.headDoc.map(docLine), uses, items, comments, gaps, span }
   return { tree, diagnostics: [] }
 }
@@ -41,50 +41,50 @@ export function parseExpr(
   file = 'expression',
 ): { readonly expr: Expr | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const { tokens, diagnostics } = lex(text, file)
-  const mistakes: Mistakes = { start: 'expr', file, tokens, found: [...diagnostics] }
-  const outcome = isTooDeep(mistakes) ? undefined : earley('expr', tokens, { from: 0, to: tokens.length })
-  if (outcome) complain(mistakes, outcome, 0)
-  const expr = outcome?.kind === 'parsed' && mistakes.found.length === 0 ? (outcome.tree as Expr) : undefined
-  return { expr, diagnostics: sorted(mistakes) }
+  const state: ParseState = { start: 'expr', file, tokens, found: [...diagnostics] }
+  const outcome = isTooDeep(state) ? undefined : earley('expr', tokens, { from: 0, to: tokens.length })
+  if (outcome) reportOutcome(state, outcome, 0)
+  const expr = outcome?.kind === 'parsed' && state.found.length === 0 ? (outcome.tree as Expr) : undefined
+  return { expr, diagnostics: sorted(state) }
 }
 
-interface Mistakes {
+interface ParseState {
   readonly start: Start
   readonly file: string
   readonly tokens: readonly Token[]
   readonly found: Diagnostic[]
 }
 
-function sorted(mistakes: Mistakes): Diagnostic[] {
-  return mistakes.found.sort((a, b) => a.span.start - b.span.start)
+function sorted(state: ParseState): Diagnostic[] {
+  return state.found.sort((a, b) => a.span.start - b.span.start)
 }
 
-function isTooDeep(mistakes: Mistakes): boolean {
-  return mistakes.found.some(one => one.code === 'MU009')
+function isTooDeep(state: ParseState): boolean {
+  return state.found.some(one => one.code === 'MU009')
 }
 
 /**
- * The declarations, each with a parser of its own as far as they begin lines: that is faster than one parser for the whole
- * file, which holds all that it ever tried. As no text has two parses, the parts make the same tree as the whole.
+ * Parses each declaration that begins a line separately. This is faster than one Earley parse of the file, which retains all its states.
+ * Since the grammar is unambiguous, the resulting tree is the same.
  */
-function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
-  const { tokens, found, file } = mistakes
+function readItems(state: ParseState): Pick<FileTree, 'uses' | 'items'> {
+  const { tokens, found, file } = state
   const uses: Use[] = []
   const items: Item[] = []
   const cuts = itemStarts(tokens)
   for (
     let from: number | undefined = 0;
-    from !== undefined && from < tokens.length && !isTooDeep(mistakes) && found.length < mostErrors;
+    from !== undefined && from < tokens.length && !isTooDeep(state) && found.length < maxErrors;
   ) {
     const start = from
     let to: number = cuts.find(cut => cut > start) ?? tokens.length
     let outcome = earley('file', tokens, { from, to })
     if (outcome.kind !== 'parsed' && to < tokens.length) {
-      // What looks like the next declaration may be a part of this one after all.
+      // The apparent start of the next declaration may belong to this one.
       to = tokens.length
       outcome = earley('file', tokens, { from, to })
     }
-    complain(mistakes, outcome, from)
+    reportOutcome(state, outcome, from)
     if (outcome.kind === 'parsed') {
       const part = outcome.tree as Pick<FileTree, 'uses' | 'items'>
       if (items.length > 0) for (const use of part.uses) found.push(lateUse(file, use.span))
@@ -96,7 +96,7 @@ function readItems(mistakes: Mistakes): Pick<FileTree, 'uses' | 'items'> {
   return { uses, items }
 }
 
-function complain({ start, file, tokens, found }: Mistakes, outcome: Outcome, from: number): void {
+function reportOutcome({ start, file, tokens, found }: ParseState, outcome: Outcome, from: number): void {
   if (outcome.kind === 'parsed') {
     const span = deepNode(outcome.tree)
     if (span) found.push({ ...nestedTooDeeply, file, span })
@@ -104,7 +104,7 @@ function complain({ start, file, tokens, found }: Mistakes, outcome: Outcome, fr
   }
   const token = tokens[outcome.at]
   if (outcome.kind === 'deep') found.push({ ...nestedTooDeeply, file, span: (token ?? tokens[from])?.span ?? nowhere })
-  // A token that is wrong in itself was reported already.
+  // The lexer has reported invalid tokens already.
   else if (token?.type !== 'bad') found.push(syntaxError({ ...outcome, start, tokens, from, file }))
 }
 
@@ -116,7 +116,7 @@ const nestedTooDeeply = {
   hint: 'extract a part into a `const` or `fn`',
 } as const
 
-/** Where the places are whose `///` lines are documentation. */
+/** The start offsets of the nodes that accept doc comments. */
 function documentedStarts(items: readonly Item[]): Set<number> {
   const starts = new Set<number>()
   const visit = (part: unknown): void => {
@@ -136,13 +136,13 @@ interface Visited {
   readonly depth: number
 }
 
-/** The place of a node that has too many others around it. Walks without recursion: the tree may be as deep as the text is long. */
+/** The span of a node that is nested too deeply. The traversal is iterative, since the tree may be as deep as the text is long. */
 function deepNode(tree: unknown): Diagnostic['span'] | undefined {
   const waiting: Visited[] = [{ part: tree as object, depth: 0 }]
   for (let next = waiting.pop(); next; next = waiting.pop()) {
     const { part, depth } = next
     const span = (part as { span?: Diagnostic['span'] }).span
-    if (depth > deepestTree && span) return span
+    if (depth > maxTreeDepth && span) return span
     for (const [name, one] of Object.entries(part)) {
       if (name === 'span' || typeof one !== 'object' || one === null) continue
       waiting.push({ part: one, depth: Array.isArray(one) ? depth : depth + 1 })

@@ -1,13 +1,12 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 
-export interface PrintOptions {
+interface PrintOptions {
   readonly colour: boolean
 }
 
 /**
- * Diagnostics for a person: `file:line:column: error MU012: message`, the line with carets under the place, and the hint;
- * by file and place. Tabs, wide characters and marks do not shift the carets, and nothing from a source reaches the
- * terminal as a control character.
+ * Prints diagnostics in the order of files and positions: `file:line:column: error MU012: message`, the source line with carets, and the
+ * hint. The carets allow for tabs, wide characters and combining marks. Control characters of the source are replaced.
  */
 export function printDiagnostics(
   diagnostics: readonly Diagnostic[],
@@ -18,7 +17,7 @@ export function printDiagnostics(
   const [bold, dim, red, yellow] = [paint(1), paint(2), paint(31), paint(33)]
   const lines: string[] = []
   const readers = new Map([...sources].map(([file, text]) => [file, lineReader(text)]))
-  for (const { severity, code, message, file, span, hint } of [...diagnostics].sort(byPlace)) {
+  for (const { severity, code, message, file, span, hint } of [...diagnostics].sort(byPosition)) {
     const mark = severity === 'error' ? red : yellow
     lines.push(`${bold(`${clean(file)}:${span.line}:${span.column}:`)} ${mark(severity)} ${code}: ${clean(message)}`)
     const line = readers.get(file)?.(span.line)
@@ -45,31 +44,31 @@ function lineReader(text: string): (line: number) => string | undefined {
   }
 }
 
-function byPlace(a: Diagnostic, b: Diagnostic): number {
+function byPosition(a: Diagnostic, b: Diagnostic): number {
   if (a.file !== b.file) return a.file < b.file ? -1 : 1
   return a.span.start - b.span.start || (a.code < b.code ? -1 : a.code > b.code ? 1 : 0)
 }
 
-const widest = 100
+const maxWidth = 100
 const before = 40
 
-/** The line, or if it is long a window of it around the place, and as many carets as the place has columns on that line. */
+/** A source line, or a window of a long one, and the carets that underline the span. */
 function excerpt(line: string, at: number, length: number): { readonly text: string; readonly carets: string } {
-  const from = wholeCharacter(line, Math.max(0, Math.min(at - before, line.length - widest)))
-  const to = wholeCharacter(line, from + widest)
+  const from = wholeCharacter(line, Math.max(0, Math.min(at - before, line.length - maxWidth)))
+  const to = wholeCharacter(line, from + maxWidth)
   const place = line.slice(at, Math.min(Math.max(at, to), at + Math.max(1, length)))
   const carets = '^'.repeat(Math.max(1, columnsOf(clean(place))))
   return { text: clean(line.slice(from, to)), carets: ' '.repeat(columnsOf(clean(line.slice(from, at)))) + carets }
 }
 
-/** The nearest index at or before this one that does not cut a character in two. */
+/** The nearest index at or before this one that does not split a surrogate pair. */
 function wholeCharacter(line: string, index: number): number {
   return index > 0 && /[\uDC00-\uDFFF]/.test(line.charAt(index)) && /[\uD800-\uDBFF]/.test(line.charAt(index - 1))
     ? index - 1
     : index
 }
 
-/** Tabs become blanks; controls, halves of characters and marks that turn the direction of text are made visible. */
+/** Replaces tabs by spaces, and control characters, lone surrogates and bidirectional marks by U+FFFD. */
 export function clean(text: string): string {
   return text.replace(/\t/g, '  ').replace(/[\p{Cc}\p{Cs}\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu, '\uFFFD')
 }
@@ -86,7 +85,7 @@ const wide: readonly (readonly [number, number])[] = [
   [0x20000, 0x3fffd],
 ]
 
-/** Columns on a terminal: East Asian wide characters and pictures take two, marks that combine none. */
+/** The width on a terminal: East Asian wide characters and emoji take two columns, combining marks none. */
 function columnsOf(text: string): number {
   let columns = 0
   for (const character of text) {

@@ -2,27 +2,27 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Shape } from '../core/shape.ts'
 import type { Type } from './typed.ts'
 
-/** A place that may tell one node from another: nodes are not alike to who does this. */
+/** A source position that may distinguish nodes by their ids, and so break symmetry. */
 export interface Telling {
   readonly file: string
   readonly span: Span
   readonly what: string
 }
 
-const naming = new WeakMap<Type, boolean>()
+const cache = new WeakMap<Type, boolean>()
 
-/** Whether values of this type say something of nodes. */
+/** Whether values of this type can contain node ids. */
 export function namesNodes(type: Type): boolean {
-  const known = naming.get(type)
+  const known = cache.get(type)
   if (known !== undefined) return known
-  const made = names(type, new Set())
-  naming.set(type, made)
+  const made = containsNodes(type, new Set())
+  cache.set(type, made)
   return made
 }
 
-function names(type: Type, seen: ReadonlySet<unknown>): boolean {
+function containsNodes(type: Type, seen: ReadonlySet<unknown>): boolean {
   if (seen.has(type)) return false
-  const inner = (one: Shape) => names(one, new Set([...seen, type]))
+  const inner = (one: Shape) => containsNodes(one, new Set([...seen, type]))
   switch (type.kind) {
     case 'node':
     case 'view':

@@ -8,8 +8,8 @@ import { unknown } from './types.ts'
 
 export { didYouMean }
 
-/** What an upper-case name of a module stands for. */
-export type Meaning =
+/** The symbol table entry of a capitalised top-level name. */
+export type SymbolEntry =
   | {
       readonly kind: 'type'
       readonly shape: Shape
@@ -27,13 +27,12 @@ export interface Const {
   value: TExpr | undefined
 }
 
-/** A file as it was parsed. */
 export interface SourceTree {
   readonly module: string
   readonly file: string
   readonly text: string
   readonly tree: FileTree
-  /** Of each declaration what hashes are made of (`bareTexts`), where that is known already. */
+  /** The tokens of each declaration, for hashing (`bareTexts`), if they are cached. */
   readonly bare?: readonly string[]
 }
 
@@ -44,17 +43,16 @@ export interface SerialisedReference {
   readonly source: string
 }
 
-/** A file while it is being checked. */
 export interface Module {
   readonly name: string
   readonly file: string
   readonly text: string
   readonly tree: FileTree
-  /** Of each declaration its tokens (`bareTexts`). */
+  /** The tokens of each declaration (`bareTexts`). */
   readonly bare: () => readonly string[]
-  /** Declared here, and (with `use`) visible here. */
-  readonly own: Map<string, Meaning>
-  readonly visible: Map<string, Meaning>
+  /** `own` holds the symbols declared here; `visible` adds the imported ones. */
+  readonly own: Map<string, SymbolEntry>
+  readonly visible: Map<string, SymbolEntry>
   readonly consts: Map<string, Const>
   readonly fns: Map<string, { readonly decl: FnDecl; readonly fn: TFn }>
   readonly used: Set<string>
@@ -62,16 +60,16 @@ export interface Module {
   readonly spellings: Map<string, string>
 }
 
-/** Everything that was checked so far; machines, stacks and models are made on demand, each once. */
+/** The state of the type checker for the whole program. */
 export interface Program {
-  /** By the field of a record. */
+  /** Default values, keyed by record field. */
   readonly defaults: Map<object, TExpr>
   readonly modules: Map<string, Module>
   readonly diagnostics: Diagnostic[]
   readonly machines: Map<string, TMachine>
   readonly stacks: Map<StackDecl, TStack>
   readonly models: Map<string, TModel>
-  /** Where machines name the functions and settings that properties read: those are used, too. */
+  /** The declarations of functions and settings that properties read, which therefore count as used. */
   readonly viewed: Set<Span>
   readonly references: SerialisedReference[]
 }
@@ -92,7 +90,7 @@ export interface MachineScope {
   readonly sites: Site[]
   readonly sends: Set<RecordShape>
   readonly emits: Set<RecordShape>
-  /** Names that something reads, writes, calls or arms; what is never here is unused. */
+  /** The names that are read or called; `written` has those that are assigned or armed. Warnings about unused names rely on both. */
   readonly read: Set<string>
   readonly written: Set<string>
 }
@@ -112,7 +110,7 @@ export interface Local extends Slot {
   readonly span: Span
 }
 
-/** Where an expression or a statement stands. */
+/** The context in which an expression or a statement is checked. */
 export interface Scope {
   readonly program: Program
   readonly module: Module
@@ -127,48 +125,24 @@ export interface Scope {
   readonly result?: Type
   /** In a function with an `inout` parameter: its variable, which every `return` yields. */
   readonly inout?: Local
-  /** What to say of names that somebody may expect here, and that are not bound. */
+  /** Hints for names that a user may expect to be bound here, but that are not. */
   readonly hints?: ReadonlyMap<string, string>
   readonly locals: ReadonlyMap<string, Local>
-  /** Slots given out in this body so far. */
+  /** The number of slots allocated in this body for each name. */
   readonly slots: Map<string, number>
   /** Slots that were read, for warnings. */
   readonly usedSlots: Set<string>
 }
 
-export function report(
-  scope: { readonly program: Program; readonly module: Module },
-  code: string,
-  span: Span,
-  message: string,
-  hint?: string,
-): void {
-  scope.program.diagnostics.push({
-    severity: 'error',
-    code,
-    message,
-    file: span.file ?? scope.module.file,
-    span,
-    ...(hint && { hint }),
-  })
+function reporter(severity: 'error' | 'warning') {
+  return (scope: Pick<Scope, 'program' | 'module'>, code: string, span: Span, message: string, hint?: string): void => {
+    const file = span.file ?? scope.module.file
+    scope.program.diagnostics.push({ severity, code, message, file, span, ...(hint && { hint }) })
+  }
 }
 
-export function warn(
-  scope: { readonly program: Program; readonly module: Module },
-  code: string,
-  span: Span,
-  message: string,
-  hint?: string,
-): void {
-  scope.program.diagnostics.push({
-    severity: 'warning',
-    code,
-    message,
-    file: span.file ?? scope.module.file,
-    span,
-    ...(hint && { hint }),
-  })
-}
+export const report = reporter('error')
+export const warn = reporter('warning')
 
 export function failed(span: Span): TExpr {
   return { kind: 'literal', value: false, type: unknown, span }
@@ -205,7 +179,7 @@ export function fresh(scope: Omit<Scope, 'locals' | 'slots' | 'usedSlots'>): Sco
   return { ...scope, locals: new Map(), slots: new Map(), usedSlots: new Set() }
 }
 
-/** For a hint: what brings in a name that another module declares, or else the nearest of some names. */
+/** A hint for an unknown name: the `use` line that would import it, or else the most similar of `names`. */
 export function nameHint(
   { program, module }: Pick<Scope, 'program' | 'module'>,
   wanted: string,

@@ -15,7 +15,7 @@ import {
 } from './context.ts'
 import { coverage, warnUnused } from './coverage.ts'
 import { exprOf } from './expr.ts'
-import { bodyOf, fnShell, refuseRecursion } from './functions.ts'
+import { bodyOf, fnSignature, refuseRecursion } from './functions.ts'
 import { hashOf } from './hash.ts'
 import { recordNamed, resolveType } from './names.ts'
 import { includedBy, membersOf, scopeAt } from './parts.ts'
@@ -28,7 +28,7 @@ import { phaseType } from './views.ts'
 
 type Part<K extends MachinePart['kind']> = Extract<MachinePart, { kind: K }>
 
-/** A machine or a monitor, checked whole: each part, then that every input has one handler in every phase. */
+/** Checks a machine or a monitor: first each member, then that every input has one handler in every phase. */
 export function elaborateMachine(program: Program, module: Module, written: MachineDecl | MonitorDecl): TMachine {
   const included = includedBy({ program, module }, written)
   const decl = { ...written, parts: membersOf({ program, module }, written) }
@@ -40,27 +40,23 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   const machine: MachineScope = {
     members: members.filter(one => one.source !== undefined).map(one => declaredAs({ name: one.text }, one)),
     settings: configs.map(one => declaredAs({ name: one.name.text }, one.name)),
-    ...{
-      name: decl.name.text,
-      monitor: decl.kind === 'monitor',
-      config: new Map(),
-      fields: new Map(),
-      timers: new Map(),
-    },
+    name: decl.name.text,
+    monitor: decl.kind === 'monitor',
+    config: new Map(),
+    fields: new Map(),
+    timers: new Map(),
     phase: phases.length > 0 ? phaseType(decl) : undefined,
-    ...{
-      fns: new Map(),
-      routines: new Map(),
-      sites: [],
-      sends: new Set(),
-      emits: new Set(),
-      read: new Set(),
-      written: new Set(),
-    },
+    fns: new Map(),
+    routines: new Map(),
+    sites: [],
+    sends: new Set(),
+    emits: new Set(),
+    read: new Set(),
+    written: new Set(),
   }
   const scope = fresh({ program, module, machine })
   const at = ({ span }: { readonly span: Span }): Scope => scopeAt(scope, span)
-  refuseTwice(scope, members)
+  refuseDuplicates(scope, members)
   checkSourceNames(
     scope,
     configs.map(one => one.name),
@@ -79,8 +75,8 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   declareFields(scope, machine, decl.parts)
   const timers = declareTimers(scope, machine, parts('timer'))
   for (const fn of parts('fn'))
-    machine.fns.set(fn.name.text, { decl: fn, fn: { ...fnShell(at(fn), fn, decl.name.text), module: module.name } })
-  for (const routine of parts('routine')) machine.routines.set(routine.name.text, routineShell(at(routine), routine))
+    machine.fns.set(fn.name.text, { decl: fn, fn: { ...fnSignature(at(fn), fn, decl.name.text), module: module.name } })
+  for (const routine of parts('routine')) machine.routines.set(routine.name.text, routineSignature(at(routine), routine))
   const config = configs.map(field => fieldOf(scope, field, false))
   const state = stateFields(scope, parts('durable'), parts('state'))
   for (const timer of timers) finishTimer(at(timer.decl), timer.decl, timer.made)
@@ -98,18 +94,19 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
   )
   const ignores = parts('ignores')
   const made: TMachine = {
-    ...{
-      kind: decl.kind,
-      name: decl.name.text,
-      module: module.name,
-      file: module.file,
-      doc: decl.doc,
-      span: decl.span,
-      decl,
-    },
+    kind: decl.kind,
+    name: decl.name.text,
+    module: module.name,
+    file: module.file,
+    doc: decl.doc,
+    span: decl.span,
+    decl,
     hash: hashOf(program, module, written, included),
     included: included.map(part => ({ file: part.module.file, span: part.decl.span })),
-    ...{ config, phases: phases.map(one => one.text), state, timers: timers.map(one => one.made) },
+    config,
+    phases: phases.map(one => one.text),
+    state,
+    timers: timers.map(one => one.made),
     requires: parts('require').map(part => ({
       condition: exprOf(at(part), part.condition, bool),
       reason: part.reason,
@@ -117,17 +114,17 @@ export function elaborateMachine(program: Program, module: Module, written: Mach
     })),
     fns: [...machine.fns.values()].map(one => one.fn),
     routines: [...machine.routines.values()],
-    ...{
+    handlers,
+    ignores: coverage(
+      scope,
+      decl,
       handlers,
-      ignores: coverage(
-        scope,
-        decl,
-        handlers,
-        ignores,
-        phases.map(one => one.text),
-      ),
-    },
-    ...{ sends: [...machine.sends], emits: [...machine.emits], sites: machine.sites },
+      ignores,
+      phases.map(one => one.text),
+    ),
+    sends: [...machine.sends],
+    emits: [...machine.emits],
+    sites: machine.sites,
     properties: parts('property').map(part => propertyStub(at(part), part, decl.name.text)),
   }
   warnUnused(scope, machine, decl)
@@ -147,7 +144,7 @@ function boundBy(part: MachinePart): readonly Ident[] {
   return [...part.binds.map(one => one.name), part.whole, part.from, part.at].filter(one => one !== undefined)
 }
 
-function refuseTwice(scope: Scope, names: readonly Ident[]): void {
+function refuseDuplicates(scope: Scope, names: readonly Ident[]): void {
   checkSourceNames(scope, names)
   const seen = new Map<string, string>()
   for (const name of names) {
@@ -235,7 +232,7 @@ function finishTimer(scope: Scope, decl: Part<'timer'>, made: TTimer): void {
   Object.assign(made, { least, most: decl.most ? exprOf(scope, decl.most, duration, 'the duration') : least })
 }
 
-function routineShell(scope: Scope, decl: RoutineDecl): TRoutine {
+function routineSignature(scope: Scope, decl: RoutineDecl): TRoutine {
   let inner = fresh(scope)
   const params = decl.params.map(param => {
     const made = bind(inner, param.name, resolveType(scope, param.type))

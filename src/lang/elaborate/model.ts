@@ -20,14 +20,14 @@ import {
   report,
   type Scope,
 } from './context.ts'
-import { deadlockOf, refuseClashes } from './exploring.ts'
+import { deadlockOf, refuseClashes } from './deadlock.ts'
 import { exprOf } from './expr.ts'
 import { type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
 import { firstAt, refuseRepeatedNames } from './repeats.ts'
-import { refuseLeft, warnNamesakes } from './sense.ts'
+import { refuseLeft, warnNameCollisions } from './consistency.ts'
 import { named } from './source-names.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'
@@ -51,7 +51,7 @@ export function elaborateStack(program: Program, module: Module, decl: StackDecl
     return found ? [found] : []
   })
   refuseRepeatedNames({ program, module }, decl.machines)
-  warnNamesakes({ program, module }, decl, machines)
+  warnNameCollisions({ program, module }, decl, machines)
   return { name: decl.name.text, doc: decl.doc, machines }
 }
 
@@ -158,15 +158,13 @@ export function elaborateModel(
     ),
   ])
   const made: TModel = {
-    ...{
-      name: decl.name.text,
-      module: module.name,
-      file: module.file,
-      span: decl.span,
-      doc: decl.doc,
-      groups,
-      monitors,
-    },
+    name: decl.name.text,
+    module: module.name,
+    file: module.file,
+    span: decl.span,
+    doc: decl.doc,
+    groups,
+    monitors,
     world: worldOf(program, model, all('world')),
     properties,
     fair: last('fair').flatMap(({ part, module: of }) => fairOf({ program, module: of }, part)),
@@ -214,7 +212,9 @@ function ownProperties(fresh: () => Scope, decl: ModelDecl, level: number, refin
     }))
 }
 
-/** An abstract model without what it refines in turn, which may be the one that asks. Its errors are reported where it is declared. */
+/**
+ * Elaborates an abstract model without its own `refines` clauses, which could form a cycle. Its errors are reported at its declaration.
+ */
 function behaviourOf(program: Program, module: Module, decl: ModelDecl): { model: TModel; names: ModelScope } {
   const model = elaborateModel({ ...program, diagnostics: [] }, module, decl, undefined, false)
   return { model, names: modelScope(program, model.groups, model.monitors) }
@@ -319,7 +319,7 @@ function configsOf(
     const of = made.get(machine.name) ?? []
     made.set(machine.name, [...of.filter(one => one.name !== name), { name, value }])
   }
-  // A stack that is not there was reported.
+  // An unknown stack has been reported already.
   for (const { part: config, module } of stack.machines.length > 0 ? configs : []) {
     const scope = { ...group, module }
     block =

@@ -6,7 +6,6 @@ import { bindRanges, exprOf } from './expr.ts'
 import { sourceOf } from './repeats.ts'
 import { bool } from './types.ts'
 
-/** A property of a model or of a monitor. */
 export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
   const { ranges, scope: inner } = bindRanges(scope, part.each ?? [])
   const closed = (within: Scope, expr: Expr, what: string): TExpr => {
@@ -22,7 +21,7 @@ export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
         `this changes during a run, so \`${part.temporal}\` cannot range over it`,
         `write \`leadsTo ${part.name.text} for …: true ~> …\``,
       )
-  const goal = part.goal && closed({ ...inner, hints: outOfReach(scope, part) }, part.goal, 'the goal')
+  const goal = part.goal && closed({ ...inner, hints: quantifierHints(scope, part) }, part.goal, 'the goal')
   const text = [part.condition, ...(part.goal ? [part.goal] : [])]
     .map(one => excerpt(scope.module, one.span))
     .join(' ~> ')
@@ -46,13 +45,13 @@ function forText({ module }: Scope, ranges: NonNullable<PropertyDecl['each']>): 
 }
 
 /** In TLA+ `\A n \in S: P ~> Q` binds `n` on both sides; here a quantifier ends at the arrow. */
-function outOfReach(scope: Scope, { name, condition }: PropertyDecl): Map<string, string> {
+function quantifierHints(scope: Scope, { name, condition }: PropertyDecl): Map<string, string> {
   const ranges = condition.kind === 'quantified' ? condition.ranges : []
   const hint = `a quantifier ends at \`~>\`; write \`leadsTo ${name.text} ${forText(scope, ranges)}: … ~> …\``
   return new Map(ranges.flatMap(range => range.names.map(one => [one.text, hint])))
 }
 
-/** Its condition is elaborated with the model that uses the monitor; here only its place is kept. */
+/** Elaborates a property that a machine or monitor declares, in a scope without nodes. */
 export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string): TProperty {
   const inner: Scope = {
     ...scope,
@@ -68,16 +67,16 @@ export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string):
   return {
     ...rest,
     monitor,
-    // Checkpoints know a property by its text.
+    // Checkpoints identify a property by its text.
     ...(!each && { text: excerpt(scope.module, part.condition.span) }),
-    condition: seenFromOutside(condition, monitor),
-    ...(goal && { goal: seenFromOutside(goal, monitor) }),
-    ...(each && { each: each.map(range => ({ ...range, source: seenFromOutside(range.source, monitor) })) }),
+    condition: qualifyFields(condition, monitor),
+    ...(goal && { goal: qualifyFields(goal, monitor) }),
+    ...(each && { each: each.map(range => ({ ...range, source: qualifyFields(range.source, monitor) })) }),
   }
 }
 
-/** A monitor's property is judged with the model's: its own fields are then those of one monitor among others. */
-function seenFromOutside(expr: TExpr, monitor: string): TExpr {
+/** Rewrites a monitor's property for evaluation in a model: reads of its own fields become `monitorField` expressions. */
+function qualifyFields(expr: TExpr, monitor: string): TExpr {
   const kept = ['type', 'targetType', 'result', 'span', 'shape']
   // The monitor's functions are copied too, as functions without an owner; they may call themselves.
   const copies = new Map<object, object>()

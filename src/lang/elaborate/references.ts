@@ -5,15 +5,15 @@ import type { Slot, TExpr, TMachine, TTimer, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { didYouMean, failed, nameHint, report, type Scope } from './context.ts'
 import { exprOf, infer } from './expr.ts'
-import { fieldsHint, monitorHint, placeHint } from './hints.ts'
+import { fieldsHint, monitorHint, scopeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
 import { declaredAs, isNamed, memberName, named, sourceNameOf } from './source-names.ts'
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
-import { dotOfView, groupNamed, viewWords } from './views.ts'
+import { dotOfView, groupNamed, predefinedNames } from './views.ts'
 
-/** What names in expressions refer to: values, cases, records, functions, fields. */
+/** Resolves a lower-case name: a local, a field, `self`, `phase`, a constant or a group. */
 
 export function nameExpr(scope: Scope, name: Ident): TExpr {
   const { span } = name
@@ -48,14 +48,14 @@ export function nameExpr(scope: Scope, name: Ident): TExpr {
     'self',
     'phase',
     'config',
-    ...(scope.model ? viewWords(scope) : []),
+    ...(scope.model ? predefinedNames(scope) : []),
   ]
   report(
     scope,
     'MU020',
     span,
     `there is no \`${name.text}\` here`,
-    placeHint(scope, name.text) ?? foreignValue(name.text) ?? didYouMean(name.text, known),
+    scopeHint(scope, name.text) ?? foreignValue(name.text) ?? didYouMean(name.text, known),
   )
   return failed(span)
 }
@@ -114,7 +114,7 @@ export function upperExpr(scope: Scope, name: Ident, args: readonly Arg[], span:
         'None',
         'Some',
         ...scope.module.consts.keys(),
-        ...(scope.model ? [...viewWords(scope), ...scope.model.monitors.keys()] : []),
+        ...(scope.model ? [...predefinedNames(scope), ...scope.model.monitors.keys()] : []),
         ...cases,
         ...scope.module.visible.keys(),
         ...(scope.machine?.phase?.cases.map(one => one.name) ?? []),
@@ -127,8 +127,8 @@ function recordExpr(scope: Scope, name: Ident, shape: RecordShape, args: readonl
   return { kind: 'record', shape, fields: argsInOrder(scope, name, shape.fields, args, span), type: shape, span }
 }
 
-/** The enum that a case belongs to: the wanted one first, else the only visible one that has it. */
-export function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefined {
+/** The enum that has a variant: the expected type if it does, otherwise the only visible one. */
+function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefined {
   const target = wanted?.kind === 'option' ? wanted.of : wanted
   if (target?.kind === 'enum' && target.cases.some(one => isNamed(one, name.text))) return target
   if (recordNamed(scope.module, name.text)) return undefined
@@ -145,12 +145,11 @@ export function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape |
   return found[0]
 }
 
-/** Parameters as `argsInOrder` takes them. */
 export function asFields(params: readonly Slot[]): { readonly name: string; readonly shape: Type }[] {
   return params.map(one => declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }))
 }
 
-/** Arguments by place first, then by name; each field once. */
+/** Matches positional and named arguments to fields, and returns them in the order of declaration. */
 export function argsInOrder(
   scope: Scope,
   name: Ident,
@@ -193,7 +192,7 @@ export function argsInOrder(
   return fields.map(field => given.get(field.name) ?? { ...(defaults.get(field) ?? failed(span)), span })
 }
 
-/** What is left is given to a step, not to a function; of a timer that fires at any time of a range it is not known. */
+/** Rejects `left(t)` outside handlers and routines, and for a timer whose duration is a range. */
 function refuseLeftOf(scope: Scope, timer: TTimer, span: Expr['span']): void {
   if (!scope.effects)
     report(scope, 'MU072', span, '`left` is allowed only in handlers and routines', 'pass it on as a value')
@@ -320,8 +319,7 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
       ? { kind: 'monitorField', monitor: monitor.name, name: field.name, type: field.shape, span }
       : failed(span)
   }
-  const base =
-    scope.model && !scope.configuring && expr.base.kind === 'number' ? infer(scope, expr.base) : infer(scope, expr.base)
+  const base = infer(scope, expr.base)
   if (base.type.kind === 'view' || (scope.model && !scope.configuring && expr.base.kind === 'number'))
     return dotOfView(scope, base, name, span)
   if (base.type.kind === 'record') {

@@ -12,7 +12,6 @@ import { memberName, named } from './source-names.ts'
 import { callAsAssignment, ifAsMatch, withBoundGuards } from './sugar.ts'
 import { bool, duration, fits, int, isUnknown, nodeId, setOf, show, unknown } from './types.ts'
 
-/** The statements of a body, in order; later ones see what earlier ones bound. */
 export function elaborateBlock(scope: Scope, block: Block): TStmt[] {
   let inner = scope
   const made: TStmt[] = []
@@ -29,15 +28,15 @@ export function elaborateBlock(scope: Scope, block: Block): TStmt[] {
   return made
 }
 
-interface Made {
+interface CheckedStmt {
   readonly stmt: TStmt
   readonly scope: Scope
   readonly local?: Local
 }
 
-function elaborateStmt(scope: Scope, stmt: Stmt): Made {
+function elaborateStmt(scope: Scope, stmt: Stmt): CheckedStmt {
   const { span } = stmt
-  const same = (made: TStmt): Made => ({ stmt: made, scope })
+  const same = (made: TStmt): CheckedStmt => ({ stmt: made, scope })
   const site = (kind: Site['kind'], what: { span: Stmt['span'] }, more: Partial<Site> = {}): number | undefined =>
     scope.sites ? newSite(scope, kind, what.span, more) : undefined
   switch (stmt.kind) {

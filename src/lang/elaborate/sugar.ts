@@ -1,11 +1,11 @@
 import type { Block, Expr, FnDecl, Pattern, Place, Stmt } from '../tree.ts'
 
-// Forms that are defined by other forms. They are rewritten before types are checked, so no later stage knows them.
+// Syntactic sugar. These forms are rewritten before their types are checked, so no later stage sees them.
 
 type Of<T, Kind> = Extract<T, { readonly kind: Kind }>
 
 /** A condition `subject is pattern and rest` whose pattern binds names. */
-export interface BindingTest {
+interface BindingTest {
   readonly subject: Expr
   readonly pattern: Pattern
   readonly rest?: Expr

@@ -15,14 +15,14 @@ import {
 import { exprOf, sourceExpr } from './expr.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
-import { hears, scheduleOf } from './schedule.ts'
-import { refuseNonsense } from './sense.ts'
+import { handles, scheduleOf } from './schedule.ts'
+import { refuseInconsistentWorld } from './consistency.ts'
 import { isNamed, named } from './source-names.ts'
 import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } from './types.ts'
 
 type Part<K extends ModelPart['kind']> = Extract<ModelPart, { kind: K }>
 
-/** A part with the module it was written in: a base may lie elsewhere. */
+/** A part of a model with the module that declares it, since a base model may be in another module. */
 export interface Placed<T> {
   readonly part: T
   readonly module: Module
@@ -127,7 +127,7 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
     operators: [...operators.values()].flatMap(one => one.lines),
     ...(initially.length > 0 && { initially: initially.map(({ level: _, ...one }) => one) }),
   }
-  refuseNonsense(world, written)
+  refuseInconsistentWorld(world, written)
   return world
 }
 
@@ -146,13 +146,14 @@ function linksOf(scope: Scope, clause: Extract<WorldClause, { kind: 'links' }>):
   const [notice] = option('notice')
   const shape = notice && noticeOf(scope, notice.signal)
   return {
-    ...{ lossy: budget('lossy'), duplicating: budget('duplicating') },
+    lossy: budget('lossy'),
+    duplicating: budget('duplicating'),
     ...(delay && { delay: { least: exprOf(scope, delay.least, time), most: exprOf(scope, delay.most, time) } }),
     ...(shape && { notice: shape }),
   }
 }
 
-/** The signal that tells of a broken connection: heard by some node, and with nothing but who was at the other end. */
+/** Checks the signal that reports a broken connection: a machine must handle it, and its only field is `peer`. */
 function noticeOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   const [field, second] = record?.sort === 'signal' ? record.shape.fields : []
@@ -167,12 +168,12 @@ function noticeOf(scope: Scope, signal: Ident): RecordShape | undefined {
     return undefined
   }
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
-  if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))
+  if (machines.length > 0 && !machines.some(one => handles(scope, one, signal.text)))
     report(scope, 'MU055', signal.span, `no machine of these nodes handles \`${signal.text}\``)
   return record.shape
 }
 
-/** What may have happened last in a running world: the cases of the enum that `tells` has to have. */
+/** The kinds of the latest event under `clocks running`. The field `last` of the `tells` signal must have these variants. */
 export const disturbances = ['Boots', 'Dies', 'Leaves', 'Splits', 'Cuts', 'Pauses', 'Heals', 'Resumes'] as const
 
 function runningOf(
@@ -180,12 +181,12 @@ function runningOf(
   { least, most, signals }: NonNullable<Extract<WorldClause, { kind: 'clocks' }>['running']>,
 ): NonNullable<TWorld['running']> {
   const [tells, leaving] = ['tells', 'leaving by'].map(role => signals.find(one => one.role === role)?.signal)
-  const told = tells && tickOf(scope, tells)
-  const left = leaving && wordlessOf(scope, leaving)
-  return { least, most, ...(told && { tells: told }), ...(left && { leaving: left }) }
+  const tickSignal = tells && tickOf(scope, tells)
+  const left = leaving && emptySignalOf(scope, leaving)
+  return { least, most, ...(tickSignal && { tells: tickSignal }), ...(left && { leaving: left }) }
 }
 
-/** The signal that tells monitors of the time: how long nothing was done, what that was, and who should be together. */
+/** Checks the periodic signal for monitors, which carries the time since the latest event, its kind, and the network's components. */
 function tickOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   const shapes = new Map(record?.shape.fields.map(field => [field.name, field.shape]))
@@ -211,8 +212,8 @@ function signalHint(scope: Scope, { text }: Ident): string | undefined {
   return scope.module.visible.has(text) ? undefined : nameHint(scope, text, scope.module.visible.keys())
 }
 
-/** A signal that says nothing but that it came. */
-function wordlessOf(scope: Scope, signal: Ident): RecordShape | undefined {
+/** Resolves a signal that must have no fields. */
+function emptySignalOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const record = recordNamed(scope.module, signal.text)
   if (record?.sort === 'signal' && record.shape.fields.length === 0) return record.shape
   report(scope, 'MU071', signal.span, `\`${signal.text}\` is not a signal without fields`, signalHint(scope, signal))
@@ -235,7 +236,7 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
     )
     return undefined
   }
-  refuseUnheard(scope, clause)
+  refuseUnhandled(scope, clause)
   const choices = record.shape.fields.map(field => {
     const [choice, again] = clause.choices.filter(one => named(scope, [field], one.name))
     if (choice && again && again.name.text !== choice.name.text)
@@ -282,12 +283,12 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
   return { signal: record.shape, choices, ...(at && { at }) }
 }
 
-/** An operator that speaks to nodes whose machines do not listen would change nothing, and nobody would notice. */
-function refuseUnheard(scope: Scope, clause: Injecting): void {
+/** Rejects an operator signal that no machine of the target nodes handles, since it would silently have no effect. */
+function refuseUnhandled(scope: Scope, clause: Injecting): void {
   const group = clause.at?.kind === 'name' ? clause.at.name.text : undefined
   for (const [name, machines] of scope.model?.groups ?? []) {
     const meant = clause.at === undefined || name === group
-    if (meant && machines.length > 0 && !machines.some(one => hears(scope, one, clause.signal.text)))
+    if (meant && machines.length > 0 && !machines.some(one => handles(scope, one, clause.signal.text)))
       report(
         scope,
         'MU055',
@@ -297,21 +298,21 @@ function refuseUnheard(scope: Scope, clause: Injecting): void {
   }
 }
 
-/** Who is to go says so itself. */
+/** Resolves the signal of `gone after`, which some machine must emit. */
 function goneOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
   const emits = (name: string) => [...(scope.model?.machine(name)?.emits ?? [])].some(one => one.name === signal.text)
   if (machines.length > 0 && !machines.some(emits))
     report(scope, 'MU055', signal.span, `no machine of these nodes emits \`${signal.text}\``)
-  return wordlessOf(scope, signal)
+  return emptySignalOf(scope, signal)
 }
 
-/** Those who do not hear it have no turns. */
+/** Resolves the signal of `turns`, which some machine must handle. */
 function turnsOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
-  if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))
+  if (machines.length > 0 && !machines.some(one => handles(scope, one, signal.text)))
     report(scope, 'MU055', signal.span, `no machine of these nodes handles \`${signal.text}\``)
-  return wordlessOf(scope, signal)
+  return emptySignalOf(scope, signal)
 }
 
 function viewsOf(scope: Scope, clause: Extract<WorldClause, { kind: 'views' }>): TWorld['views'] {

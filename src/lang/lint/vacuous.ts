@@ -4,11 +4,11 @@ import { within } from '../interpret/walk.ts'
 import { didYouMean } from '../near.ts'
 import { isStateful, reached } from '../reads-state.ts'
 import type { TExpr, TMachine, TModel, TMutant, TProperty } from '../typed.ts'
-import type { Analysed } from './never.ts'
+import type { Analysed } from './unreachable.ts'
 import { quoted, warning } from './warning.ts'
 
-/** Properties that speak of nothing in any model that has them: a derived model may leave one of its base idle. */
-export function emptyProperties(
+/** Warns about properties that are vacuous in every model that has them. */
+export function vacuousProperties(
   models: readonly Analysed[],
   baseOf: (model: TModel) => TModel | undefined,
 ): Diagnostic[] {
@@ -17,13 +17,13 @@ export function emptyProperties(
     for (const property of analysed.model.properties) {
       const place = `${property.file} ${property.span.start}`
       if (found.has(place) && !found.get(place)) continue
-      const why = !isSwitchedOff(property, analysed.model, baseOf) && whyEmpty(property, analysed)
+      const why = !isSwitchedOff(property, analysed.model, baseOf) && vacuityReason(property, analysed)
       found.set(place, why ? warning('MU082', property, `\`${property.name}\` is vacuous: ${why}`) : undefined)
     }
   return [...found.values()].filter(one => one !== undefined)
 }
 
-/** `always name: true` in the place of a base's property. */
+/** Whether a literal, as in `always name: true`, overrides a property of a base model. */
 function isSwitchedOff(property: TProperty, model: TModel, baseOf: (model: TModel) => TModel | undefined): boolean {
   const base = property.condition.kind === 'literal' && baseOf(model)
   if (!base) return false
@@ -33,7 +33,7 @@ function isSwitchedOff(property: TProperty, model: TModel, baseOf: (model: TMode
   )
 }
 
-function whyEmpty({ condition, goal }: TProperty, { model, activity }: Analysed): string | undefined {
+function vacuityReason({ condition, goal }: TProperty, { model, activity }: Analysed): string | undefined {
   for (const { source } of condition.kind === 'quantified' ? condition.ranges : [])
     if (source.kind === 'group' && model.groups.some(one => one.name === source.group && one.count === 0))
       return `\`${source.group}\` has no nodes`
@@ -49,7 +49,7 @@ function whyEmpty({ condition, goal }: TProperty, { model, activity }: Analysed)
       constant.add(read.name)
     }
   if (constant.size > 0) return `no reachable handler changes ${quoted(constant)}`
-  // A property may well judge the configuration.
+  // A property may legitimately check the configuration alone.
   return configured ? undefined : 'it reads no state'
 }
 
@@ -67,7 +67,7 @@ function pathOf(expr: TExpr): string | undefined {
   return base && [base, expr.kind, 'machine' in expr && expr.machine, 'name' in expr && expr.name].join()
 }
 
-export function unjudged({ kind, properties }: TMachine): Diagnostic[] {
+export function uncheckedProperties({ kind, properties }: TMachine): Diagnostic[] {
   return (kind === 'machine' ? properties : []).map(one =>
     warning(
       'MU082',
@@ -78,7 +78,7 @@ export function unjudged({ kind, properties }: TMachine): Diagnostic[] {
   )
 }
 
-export function ofMutant({ decl, models, file }: TMutant): Diagnostic[] {
+export function lintMutant({ decl, models, file }: TMutant): Diagnostic[] {
   const known = [
     'breach',
     'unhandled',

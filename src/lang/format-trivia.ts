@@ -2,22 +2,22 @@ import type { Span } from '../core/diagnostic.ts'
 import { type Doc, newline } from './format-doc.ts'
 import type { Comment, FileTree } from './tree.ts'
 
-/** Hands out the comments and blank lines of a file while its tree is printed from front to back. */
-export interface Ink {
-  /** Documentation is printed. */
+/** A cursor over the trivia of a file (its comments and blank lines), which advances as the tree is printed in source order. */
+export interface Trivia {
+  /** Whether doc comments are printed. */
   readonly docs: boolean
-  /** The comments before this place that were not printed yet. */
+  /** Consumes the comments before this offset. */
   readonly before: (start: number) => Doc
-  /** The next of them, if it stands behind something on its line. */
+  /** Consumes the next comment before this offset, if it follows code on its line. */
   readonly trailing: (start: number) => Doc
-  /** The next of them, wherever it stands. */
+  /** Consumes the next comment before this offset. */
   readonly next: (start: number) => Comment | undefined
-  /** Something starts here after a blank line. */
+  /** Whether a blank line precedes this offset. */
   readonly isGap: (start: number) => boolean
 }
 
-/** For prints of a part: no comments, no documentation, no blank lines. */
-export const plainInk: Ink = {
+/** Omits comments, documentation and blank lines, for printing fragments. */
+export const noTrivia: Trivia = {
   docs: false,
   before: () => '',
   trailing: () => '',
@@ -25,7 +25,7 @@ export const plainInk: Ink = {
   isGap: () => false,
 }
 
-export function inkOf(tree: FileTree): Ink {
+export function triviaOf(tree: FileTree): Trivia {
   const gaps = new Set(tree.gaps)
   let at = 0
   const take = (start: number): Comment | undefined => {
@@ -61,11 +61,11 @@ interface Element {
   readonly doc?: readonly string[]
 }
 
-export interface Stacked<E> {
+interface StackOptions<E> {
   readonly print: (element: E) => Doc
-  /** Where the list ends: comments before that belong to it. */
+  /** The end offset of the list. Comments before it belong to the list. */
   readonly end: number
-  /** Between these two stands a blank line whatever the source has. */
+  /** Whether a blank line is forced between two elements. */
   readonly apart?: (a: E, b: E) => boolean
 }
 
@@ -73,16 +73,16 @@ export interface Stacked<E> {
  * Each element on a line of its own, begun by a line break, with its documentation, and with the comments and (single)
  * blank lines that stood between them.
  */
-export function stack<E extends Element>(ink: Ink, elements: readonly E[], how: Stacked<E>): Doc {
+export function stack<E extends Element>(trivia: Trivia, elements: readonly E[], how: StackOptions<E>): Doc {
   const out: Doc[] = []
   const begin = (start: number, apart = false) => {
     const first = out.every(doc => doc === '')
-    out.push({ kind: 'newline', blank: !first && (apart || ink.isGap(start)), flat: first ? ' ' : '  ' })
+    out.push({ kind: 'newline', blank: !first && (apart || trivia.isGap(start)), flat: first ? ' ' : '  ' })
   }
   const comments = (until: number, apart: boolean): boolean => {
-    out.push(ink.trailing(until))
+    out.push(trivia.trailing(until))
     let some = false
-    for (let one = ink.next(until); one; one = ink.next(until)) {
+    for (let one = trivia.next(until); one; one = trivia.next(until)) {
       begin(one.span.start, apart && !some)
       out.push(commentDoc({ ...one, alone: true }))
       some = true
@@ -94,14 +94,13 @@ export function stack<E extends Element>(ink: Ink, elements: readonly E[], how: 
     const apart = last !== undefined && how.apart?.(last, element) === true
     const some = comments(element.span.start, apart)
     begin(element.span.start, apart && !some)
-    out.push(docLines(ink, element.doc ?? []), how.print(element))
+    out.push(docLines(trivia, element.doc ?? []), how.print(element))
     last = element
   }
   comments(how.end, false)
   return out
 }
 
-/** The `///` lines above something, each ending its line. */
-export function docLines(ink: Ink, doc: readonly string[]): Doc {
-  return ink.docs ? doc.map(text => [`/// ${text}`.trimEnd(), newline]) : ''
+export function docLines(trivia: Trivia, doc: readonly string[]): Doc {
+  return trivia.docs ? doc.map(text => [`/// ${text}`.trimEnd(), newline]) : ''
 }
