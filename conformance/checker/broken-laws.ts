@@ -6,14 +6,14 @@ import {
   type MachineState,
   type Step,
 } from '../../src/core/machine.ts'
-import type { BrokeOff } from '../../src/lang/interpret/frame.ts'
+import type { AssertionErrorHandler } from '../../src/lang/interpret/frame.ts'
 import { interpretMachine } from '../../src/lang/interpret/machine.ts'
 import type { TProgram } from '../../src/lang/typed.ts'
 import { machinesOf } from '../../src/specs/load.ts'
 
 /** A monitor whose laws can also be asked one by one. */
 export interface Laws extends AnyMachine {
-  readonly oneByOne?: (brokeOff: BrokeOff) => AnyMachine
+  readonly oneByOne?: (brokeOff: AssertionErrorHandler) => AnyMachine
 }
 
 export function lawsOneByOne(machine: AnyMachine, program: TProgram): Laws {
@@ -58,7 +58,7 @@ export function stepper(laws: Laws): {
   let at: (() => string) | undefined
   let slow: AnyMachine | undefined
 
-  const note: BrokeOff = (law, { message }) => {
+  const note: AssertionErrorHandler = (law, { message }) => {
     const name = `${law} ${message}`
     if (!broken.has(name)) broken.set(name, { law, why: message, ...(at && { at: at() }) })
   }

@@ -1,6 +1,6 @@
 import type { Field, RecordShape } from '../core/shape.ts'
 import { describe } from '../lang/interpret/machine.ts'
-import { asksLeft, within as exprs } from '../lang/interpret/walk.ts'
+import { within as exprs, readsRemainingTime } from '../lang/interpret/walk.ts'
 import type { TMachine } from '../lang/typed.ts'
 import { emitExpr } from './expr.ts'
 import { Body, type File } from './file.ts'
@@ -291,7 +291,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   const settings = file.own(`settings ${machine.name}`)
   const sites = file.own(`sites ${machine.name}`)
   const phaseLocal = machine.state.some(field => field.phases !== undefined)
-  const given = `context, state, input, watch${asksLeft(machine) ? ', left' : ''}`
+  const given = `context, state, input, watch${readsRemainingTime(machine) ? ', left' : ''}`
   const members: Doc[] = [
     ...[`kind: ${quoted(machine.kind)}`, `name: ${quoted(machine.name)}`, `module: ${quoted(machine.module)}`],
     `hash: ${quoted(machine.hash)}`,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { List } from '../core/value.ts'
 import { check } from './check.ts'
+import { ConstantPropagation, type MachineContext } from './constant-propagation.ts'
 import { expressionsIn } from './interpret/walk.ts'
-import { type MachineContext, ConstantPropagation } from './constant-propagation.ts'
 import type { TMachine } from './typed.ts'
 
 const text = `

@@ -36,7 +36,10 @@ export class ConstantPropagation {
   }
 
   /** The fields that always keep their initial values. */
-  #constantFields({ machine: { state, handlers, routines }, canOccur = () => true }: MachineContext): Map<string, Value> {
+  #constantFields({
+    machine: { state, handlers, routines },
+    canOccur = () => true,
+  }: MachineContext): Map<string, Value> {
     const found = new Map<string, Value>()
     for (const { name, initial } of state) {
       const value = this.value(initial)

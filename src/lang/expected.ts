@@ -119,5 +119,7 @@ export function wantsName(column: Column): boolean {
 
 /** Whether this literal token could come next. */
 export function wants(column: Column, literal: string): boolean {
-  return column.scannable.some(({ rule, dot }) => (rule.symbols[dot] as Exclude<GrammarSymbol, string>).literal === literal)
+  return column.scannable.some(
+    ({ rule, dot }) => (rule.symbols[dot] as Exclude<GrammarSymbol, string>).literal === literal,
+  )
 }

@@ -1,6 +1,6 @@
 import { braces, brackets, commas, type Doc, group, indent, line, newline, softline, stop } from './format-doc.ts'
-import type { Trivia } from './format-trivia.ts'
 import { identDoc, namesDoc, patternDoc } from './format-names.ts'
+import type { Trivia } from './format-trivia.ts'
 import { writeFloat, writeNumber, writeText } from './literals.ts'
 import type { Arg, BinaryOp, Expr, ExprArm, Generator, NamedArg, Pair, Pattern, QuantRange, Source } from './tree.ts'
 
@@ -128,7 +128,12 @@ function bare(trivia: Trivia, expr: Expr): Doc {
     case 'make':
       return [identDoc(trivia, expr.name), argsDoc(trivia, expr.args, expr.span.end)]
     case 'aggregate':
-      return [identDoc(trivia, expr.name), '(', generated(trivia, () => exprDoc(trivia, expr.item), expr.gen, softline), ')']
+      return [
+        identDoc(trivia, expr.name),
+        '(',
+        generated(trivia, () => exprDoc(trivia, expr.item), expr.gen, softline),
+        ')',
+      ]
     case 'unary':
       if (expr.op === 'not') return ['not ', exprDoc(trivia, expr.operand, { level: levels.not, open: true })]
       return ['-', nextMinus(expr.operand), exprDoc(trivia, expr.operand, { level: levels.minus, open: false })]

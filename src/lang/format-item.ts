@@ -1,9 +1,9 @@
 import { brackets, type Doc, filled, group, indent, line, listOf, newline, stop } from './format-doc.ts'
 import { bodyDoc, exprDoc, hanging } from './format-expr.ts'
-import { type Trivia, stack } from './format-trivia.ts'
 import { changeDoc, modelPartDoc, propertyDoc, scenarioDoc } from './format-model.ts'
 import { identDoc, namesDoc, paramsDoc, typeDoc } from './format-names.ts'
 import { blockDoc, elseDoc } from './format-stmt.ts'
+import { stack, type Trivia } from './format-trivia.ts'
 import { writeText } from './literals.ts'
 import type {
   Bind,
@@ -80,7 +80,10 @@ export function itemDoc(trivia: Trivia, item: Item): Doc {
       const name = identDoc(trivia, item.name)
       const machine = identDoc(trivia, item.machine)
       const models = namesDoc(trivia, item.models)
-      const changes = stack(trivia, item.changes, { print: changeDoc, end: item.caught[0]?.span.start ?? item.span.end })
+      const changes = stack(trivia, item.changes, {
+        print: changeDoc,
+        end: item.caught[0]?.span.start ?? item.span.end,
+      })
       const caught: Doc = ['caught by ', namesDoc(trivia, item.caught), trivia.before(item.span.end)]
       return ['mutant ', name, ' of ', machine, ' on ', models, ' {', indent(changes, newline, caught), newline, '}']
     }
@@ -117,7 +120,8 @@ function caseDoc(trivia: Trivia, { name, fields }: CaseDecl): Doc {
 
 function fnDoc(trivia: Trivia, fn: FnDecl): Doc {
   const name = identDoc(trivia, fn.name)
-  if (fn.inout) return ['fn ', name, paramsDoc(trivia, fn.params, 'inout '), ' ', stop, blockDoc(trivia, fn.body as Block)]
+  if (fn.inout)
+    return ['fn ', name, paramsDoc(trivia, fn.params, 'inout '), ' ', stop, blockDoc(trivia, fn.body as Block)]
   const params = paramsDoc(trivia, fn.params)
   const result = typeDoc(trivia, fn.result)
   if (fn.body.kind === 'extern') return ['extern fn ', name, params, ': ', result]

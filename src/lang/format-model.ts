@@ -1,8 +1,8 @@
 import { braces, commas, type Doc, group, indent, line, listOf, newline } from './format-doc.ts'
 import { argsDoc, besideBudget, exprDoc, hanging, namedDoc, rangesDoc, sourceDoc } from './format-expr.ts'
-import { type Trivia, stack } from './format-trivia.ts'
 import { identDoc, namesDoc } from './format-names.ts'
 import { timerDoc } from './format-stmt.ts'
+import { stack, type Trivia } from './format-trivia.ts'
 import { writeDuration, writeNumber, writeText } from './literals.ts'
 import type {
   Act,

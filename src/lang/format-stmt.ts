@@ -1,7 +1,7 @@
 import { type Doc, group, indent, line, newline, stop } from './format-doc.ts'
 import { argsDoc, exprDoc, hanging, matchNewline, sourceDoc, whereDoc } from './format-expr.ts'
-import { type Trivia, stack } from './format-trivia.ts'
 import { identDoc, namesDoc, typeDoc } from './format-names.ts'
+import { stack, type Trivia } from './format-trivia.ts'
 import { writeText } from './literals.ts'
 import type { Block, Place, Stmt, StmtArm, TimerRef } from './tree.ts'
 

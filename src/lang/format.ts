@@ -1,8 +1,8 @@
 import { type Doc, render } from './format-doc.ts'
 import { exprDoc } from './format-expr.ts'
-import { docLines, triviaOf, noTrivia, stack } from './format-trivia.ts'
 import { itemDoc, useDoc } from './format-item.ts'
 import { isEmpty, stmtDoc } from './format-stmt.ts'
+import { docLines, noTrivia, stack, triviaOf } from './format-trivia.ts'
 import type { Expr, FileTree, Item, Stmt } from './tree.ts'
 
 /**
@@ -15,7 +15,11 @@ export function format(tree: FileTree): string {
   const first = tree.items[0]?.span.start ?? tree.span.end
   const uses = stack(trivia, tree.uses, { print: use => useDoc(trivia, use), end: 0 })
   const between: Doc = tree.uses.length > 0 && first > 0 ? trivia.trailing(first) : ''
-  const items = stack(trivia, tree.items, { print: item => itemDoc(trivia, item), end: Number.POSITIVE_INFINITY, apart })
+  const items = stack(trivia, tree.items, {
+    print: item => itemDoc(trivia, item),
+    end: Number.POSITIVE_INFINITY,
+    apart,
+  })
   const gap: Doc = tree.uses.length > 0 && !isEmpty(items) ? { kind: 'newline', blank: true, flat: ' ' } : ''
   const text = render([head, uses, between, gap, items], 'lines')
   return text === '' ? '' : `${text}\n`

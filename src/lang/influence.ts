@@ -1,7 +1,7 @@
 import type { Value } from '../core/value.ts'
-import { partsOf, partsOfStmt, statementsIn } from './interpret/walk.ts'
-import type { Made } from './made.ts'
 import { ConstantPropagation } from './constant-propagation.ts'
+import type { ConstructedVariants } from './constructed-variants.ts'
+import { partsOf, partsOfStmt, statementsIn } from './interpret/walk.ts'
 import type {
   TBlock,
   TExpr,
@@ -26,7 +26,7 @@ export class Influence {
   readonly #constants: ConstantPropagation
   readonly #canOccur: (handler: THandler) => boolean
   readonly #isObserved: (signal: string) => boolean
-  readonly #variants: Made
+  readonly #variants: ConstructedVariants
   /** The fields in the cone. `#slots` holds the relevant locals of each body. */
   readonly #fields: Set<string>
   readonly #slots = new Map<unknown, Set<string>>()
@@ -41,7 +41,7 @@ export class Influence {
     config: Readonly<Record<string, Value>>,
     canOccur: (handler: THandler) => boolean,
     isObserved: (signal: string) => boolean,
-    variants: Made,
+    variants: ConstructedVariants,
     seen: readonly string[],
     program: TProgram,
   ) {

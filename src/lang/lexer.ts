@@ -1,8 +1,8 @@
 import moo from 'moo'
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
+import { docAbove, docLine, docOfFile, type Lexed, type LexedComment, lexedComment } from './comments.ts'
 import { characterHint } from './hints/syntax.ts'
 import { readNumber, readText } from './literals.ts'
-import { docAbove, docLine, docOfFile, type Lexed, type LexedComment, lexedComment } from './comments.ts'
 import type { Token, TokenType } from './token.ts'
 
 /** The reserved words. Other keywords (`state`, `from`, `timer` …) are contextual and may be used as names. */
@@ -145,7 +145,9 @@ function badCharacter(text: string, idiomHint: string | undefined): [string, str
   const name = `U+${point.toString(16).toUpperCase().padStart(4, '0')}`
   const shown = /[\p{L}\p{N}\p{P}\p{S}]/u.test(text) ? `\`${text}\`` : name
   const hint =
-    idiomHint ?? characterHints[text] ?? (point > 126 ? 'non-ASCII letters are allowed only in strings and comments' : undefined)
+    idiomHint ??
+    characterHints[text] ??
+    (point > 126 ? 'non-ASCII letters are allowed only in strings and comments' : undefined)
   const message = `invalid character ${shown}`
   return hint === undefined ? [message] : [message, hint]
 }

@@ -21,7 +21,7 @@ export function isForModels(module: string): boolean {
 }
 
 /** The candidate modules for `use name` in this file. The first that exists applies. */
-export function meanings(name: string, from: { readonly file: string }): string[] {
+export function candidateModules(name: string, from: { readonly file: string }): string[] {
   if (isLibrary(from)) return [libraryModules + name]
   // A single file is checked beside the shipped specs, which have no prefix then.
   return [name, name.startsWith(libraryModules) ? name.slice(libraryModules.length) : libraryModules + name]
@@ -49,7 +49,8 @@ export function aliasedUse(module: string, name: string): Qualified {
 }
 
 function resolved(file: SourceTree, modules: ReadonlyMap<string, SourceTree>): SourceTree {
-  const find = (path: string): SourceTree | undefined => meanings(path, file).flatMap(one => modules.get(one) ?? [])[0]
+  const find = (path: string): SourceTree | undefined =>
+    candidateModules(path, file).flatMap(one => modules.get(one) ?? [])[0]
   const uses = file.tree.uses.flatMap((use): Use[] => {
     const named = find(use.module.text)
     const home = named ?? find(aliasedUse(use.module.text, '').module)

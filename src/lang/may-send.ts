@@ -4,7 +4,7 @@ import { routineCalledBy, statementsIn } from './interpret/walk.ts'
 import type { TBlock, TExpr, TMachine, TRoutine, TStmt } from './typed.ts'
 
 /** The possible receivers of each kind of message. */
-export type Sending = ReadonlyMap<string, ReadonlySet<NodeId> | 'any'>
+export type PossibleSends = ReadonlyMap<string, ReadonlySet<NodeId> | 'any'>
 
 /**
  * Over-approximates the messages that a machine in a phase can send until it restarts. Every handler of every reachable phase counts.
@@ -14,7 +14,7 @@ export function maySend(
   machine: TMachine,
   config: Readonly<Record<string, Value>>,
   phase: string | undefined,
-): Sending {
+): PossibleSends {
   const reached = new Set([phase])
   const found = new Map<string, Set<NodeId> | 'any'>()
   for (const at of reached)

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
+import { attachComments, docLine } from './comments.ts'
 import { earley, type Outcome, type Start } from './earley.ts'
 import { lex } from './lexer.ts'
-import { docLine, attachComments } from './comments.ts'
 import { itemStarts, lateUse, nextItem, syntaxError } from './syntax-error.ts'
 import type { Token } from './token.ts'
 import type { Expr, FileTree, Item, Use } from './tree.ts'

@@ -1,7 +1,7 @@
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { type Column, expectedIn, wants, wantsName } from './expected.ts'
 import { foreignFunction } from './hints/names.ts'
-import { type Attempt, missingComma, misspelt, commaOrCaseHint } from './hints/repairs.ts'
+import { type Attempt, commaOrCaseHint, missingComma, misspelt } from './hints/repairs.ts'
 import { idiomHintAt } from './hints/syntax.ts'
 import type { Token } from './token.ts'
 

@@ -8,7 +8,7 @@ import type { AnyMachine } from '../core/machine.ts'
 import { currentName } from '../lang/aliases.ts'
 import { type Checked, checkParsed, parsedFiles, type SpecFile } from '../lang/check-parsed.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
-import { aliasedUse, libraryFiles, libraryModules, meanings } from '../lang/library.ts'
+import { aliasedUse, candidateModules, libraryFiles, libraryModules } from '../lang/library.ts'
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideExterns } from './externs/machines.ts'
@@ -175,7 +175,7 @@ export function closure(sources: readonly Source[], roots: readonly Source[]): S
   const found = new Map(roots.map(one => [one.module, one]))
   const usedBy = (source: Source): Source[] =>
     usesOf(source, true).flatMap(name =>
-      meanings(name, source)
+      candidateModules(name, source)
         .flatMap(module => found.get(module) ?? all.get(module) ?? [])
         .slice(0, 1),
     )

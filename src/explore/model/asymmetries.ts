@@ -1,19 +1,19 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import { rec, same, type Value } from '../../core/value.ts'
-import { Alike } from '../../lang/alike.ts'
+import type { Asymmetry } from '../../lang/asymmetry.ts'
+import { ConstructedVariants } from '../../lang/constructed-variants.ts'
+import type { IdChoice } from '../../lang/id-choice.ts'
 import { Influence } from '../../lang/influence.ts'
 import { partsOfStmt, statementsIn, within } from '../../lang/interpret/walk.ts'
-import { Made } from '../../lang/made.ts'
-import type { Chosen } from '../../lang/ordering.ts'
-import type { Telling } from '../../lang/telling.ts'
+import { SymmetryAnalysis } from '../../lang/symmetry.ts'
 import type { THandler, TMachine, TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from './closed.ts'
 
 /** The constructs in a model with views that may break the symmetry between the nodes of a class. */
 interface Asymmetries {
-  readonly found: readonly Telling[]
+  readonly found: readonly Asymmetry[]
   /** The statements that store the first of several nodes by id in a field within the cone of influence. */
-  readonly chosen: readonly Chosen[]
+  readonly chosen: readonly IdChoice[]
   /** The fields outside the cone of influence. */
   readonly idle: (machine: AnyMachine) => ReadonlySet<string>
 }
@@ -27,7 +27,7 @@ export function findAsymmetries(
   const place = { file: model.file, span: model.span }
   const { views } = model.world
   const moved = new Set(classes.flat().map(i => i + 1))
-  const alike = new Alike(id => !moved.has(id as number), false)
+  const alike = new SymmetryAnalysis(id => !moved.has(id as number), false)
   const idle = new Map<string, Set<string>>()
   const analysed = new Set<string>()
   for (const [i, node] of closed.nodes.entries()) {
@@ -37,7 +37,7 @@ export function findAsymmetries(
       ...closed.nodes.flatMap(one => one.contexts.map(({ config }) => rec(config as object))),
       ...closed.operators.map(one => one.input.signal),
     ]
-    const made = new Made(stack?.machines ?? [], canOccur, given)
+    const made = new ConstructedVariants(stack?.machines ?? [], canOccur, given)
     const isHandled = (signal: string) =>
       signal === views?.multicast.name ||
       [...(stack?.machines ?? []), ...model.monitors].some(one => one.handlers.some(by => by.shape?.name === signal))

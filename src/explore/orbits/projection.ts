@@ -1,7 +1,7 @@
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
 import { key, type SortedMap, type Value } from '../../core/value.ts'
-import { namesNodes } from '../../lang/telling.ts'
+import { containsNodeIds } from '../../lang/asymmetry.ts'
 import type { FieldRead } from '../model/closed.ts'
 import { anonymousText, visitSignatures } from './signatures.ts'
 import type { Templates } from './templates.ts'
@@ -52,5 +52,5 @@ function recordFieldShape({ state }: AnyMachine, field: string, part: string): S
   const shape = state.find(one => one.name === field)?.shape
   if (shape?.kind !== 'map' || shape.key.kind !== 'node' || shape.of.kind !== 'record') return undefined
   const found = shape.of.fields.find(one => one.name === part)?.shape
-  return found && !namesNodes(found) ? found : undefined
+  return found && !containsNodeIds(found) ? found : undefined
 }

@@ -1,7 +1,7 @@
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import type { Field, Shape } from '../../core/shape.ts'
 import { key, type List, type Rec, type SortedMap, type SortedSet, type Value } from '../../core/value.ts'
-import { namesNodes } from '../../lang/telling.ts'
+import { containsNodeIds } from '../../lang/asymmetry.ts'
 import { sketched } from '../reduce/renaming.ts'
 
 /** Receives one fact that a state holds about a node. The fact names no node, unless its value is not separable. */
@@ -53,7 +53,7 @@ export function anonymousText(machine: AnyMachine, state: MachineState, includes
 type FieldFilter = (field: string) => boolean
 
 function visitFacts(shape: Shape, value: Value, path: string, visit: VisitFact): void {
-  if (!namesNodes(shape)) return
+  if (!containsNodeIds(shape)) return
   if (!isSeparable(shape)) {
     visitNodes(shape, value, node => visit(node, `${path} #${node}`))
     return
@@ -110,13 +110,13 @@ function computeSeparable(shape: Shape, ancestors: readonly Shape[]): boolean {
     case 'list':
       return inner(shape.of)
     case 'set':
-      return shape.of.kind === 'node' || !namesNodes(shape.of)
+      return shape.of.kind === 'node' || !containsNodeIds(shape.of)
     case 'map':
-      return !namesNodes(shape.of) && (shape.key.kind === 'node' || !namesNodes(shape.key))
+      return !containsNodeIds(shape.of) && (shape.key.kind === 'node' || !containsNodeIds(shape.key))
     case 'record':
-      return !namesNodes(shape) || shape.fields.every(field => inner(field.shape))
+      return !containsNodeIds(shape) || shape.fields.every(field => inner(field.shape))
     case 'enum':
-      return !namesNodes(shape) || shape.cases.every(variant => variant.fields.every(field => inner(field.shape)))
+      return !containsNodeIds(shape) || shape.cases.every(variant => variant.fields.every(field => inner(field.shape)))
     default:
       return true
   }
@@ -124,7 +124,7 @@ function computeSeparable(shape: Shape, ancestors: readonly Shape[]): boolean {
 
 /** Visits every node that occurs in a value. */
 export function visitNodes(shape: Shape, value: Value, visit: (node: NodeId) => void): void {
-  if (!namesNodes(shape)) return
+  if (!containsNodeIds(shape)) return
   switch (shape.kind) {
     case 'node':
       visit(value as NodeId)

@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../../core/machine.ts'
-import { type Chosen, goesOn } from '../../lang/ordering.ts'
-import type { Telling } from '../../lang/telling.ts'
+import type { Asymmetry } from '../../lang/asymmetry.ts'
+import { findEscapes, type IdChoice } from '../../lang/id-choice.ts'
 import type { TMachine, TModel } from '../../lang/typed.ts'
 import { isLive } from '../live/liveness.ts'
 import { findAsymmetries } from '../model/asymmetries.ts'
@@ -15,7 +15,7 @@ import type { IdOrderUse } from './id-order.ts'
 export function symmetryOf(
   model: TModel,
   closed: ClosedModel,
-): { readonly symmetry?: Symmetry; readonly obstacles: readonly Telling[] } {
+): { readonly symmetry?: Symmetry; readonly obstacles: readonly Asymmetry[] } {
   const { world } = model
   const { views } = world
   const location = { file: model.file, span: model.span }
@@ -45,17 +45,17 @@ export function symmetryOf(
  */
 function idOrderUseOf(
   machines: readonly TMachine[],
-  chosen: readonly Chosen[],
+  chosen: readonly IdChoice[],
   classes: readonly (readonly number[])[],
   nodes: number,
-): { readonly idOrderUse?: IdOrderUse; readonly obstacles: readonly Telling[] } {
+): { readonly idOrderUse?: IdOrderUse; readonly obstacles: readonly Asymmetry[] } {
   const [first, ...others] = chosen
   if (!first) return { obstacles: [] }
   const other = others.find(one => one.op !== first.op || one.field !== first.field || one.machine !== first.machine)
   const obstacles = [
     ...(other ? [{ ...other, what: 'chooses nodes by their ids in more than one way' }] : []),
     ...((classes[0]?.length ?? 0) < nodes ? [{ ...first, what: 'orders nodes that are not all symmetric' }] : []),
-    ...machines.flatMap(one => goesOn(one, chosen)),
+    ...machines.flatMap(one => findEscapes(one, chosen)),
   ]
   return obstacles.length > 0
     ? { obstacles }

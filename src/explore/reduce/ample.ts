@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Value } from '../../core/value.ts'
-import { maySend, type Sending } from '../../lang/may-send.ts'
+import { maySend, type PossibleSends } from '../../lang/may-send.ts'
 import type { TModel, TWorld } from '../../lang/typed.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
@@ -103,7 +103,7 @@ export class Ample {
     return bits
   }
 
-  #receivers(sending: Sending): number {
+  #receivers(sending: PossibleSends): number {
     let bits = 0
     for (const [i, node] of this.#parts.model.nodes.entries()) {
       const takes = (kind: string) =>

@@ -1,7 +1,7 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import { key } from '../../core/value.ts'
-import { Alike } from '../../lang/alike.ts'
-import type { Telling } from '../../lang/telling.ts'
+import type { Asymmetry } from '../../lang/asymmetry.ts'
+import { SymmetryAnalysis } from '../../lang/symmetry.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { findAsymmetries, sharedConfig } from '../model/asymmetries.ts'
 import { readsInFlight } from '../model/checker-only.ts'
@@ -13,7 +13,7 @@ export interface Exchangeable {
   /** Classes of at least two node indices. Any permutation within the classes is a symmetry of the model. */
   readonly classes: readonly (readonly number[])[]
   /** The constructs that may break the symmetry, if there are no classes although some nodes are configured alike. */
-  readonly telling: readonly Telling[]
+  readonly telling: readonly Asymmetry[]
   /** In a world of views, the fields outside the cone of influence. These may depend on node ids. */
   readonly idle?: (machine: AnyMachine) => ReadonlySet<string>
 }
@@ -41,9 +41,9 @@ function inViews(model: TModel, closed: ClosedModel, classes: Exchangeable['clas
   return telling.length > 0 ? { classes: [], telling: unique(telling) } : { classes, telling: [], idle }
 }
 
-function asymmetries(model: TModel, closed: ClosedModel, classes: Exchangeable['classes']): readonly Telling[] {
+function asymmetries(model: TModel, closed: ClosedModel, classes: Exchangeable['classes']): readonly Asymmetry[] {
   const moved = new Set(classes.flat().map(i => closed.nodes[i]?.self))
-  const alike = new Alike(id => !moved.has(id as NodeId), model.world.transport === 'stream')
+  const alike = new SymmetryAnalysis(id => !moved.has(id as NodeId), model.world.transport === 'stream')
   const analysed = new Set<string>()
   for (const i of closed.nodes.keys()) {
     const group = model.groups.find(one => i + 1 >= one.first && i + 1 < one.first + one.count)
@@ -61,7 +61,7 @@ function asymmetries(model: TModel, closed: ClosedModel, classes: Exchangeable['
   return alike.found
 }
 
-function unique(all: readonly Telling[]): Telling[] {
+function unique(all: readonly Asymmetry[]): Asymmetry[] {
   const named = new Map(all.map(one => [`${one.file}:${one.span.line}:${one.span.column} ${one.what}`, one]))
   return [...named.values()]
 }

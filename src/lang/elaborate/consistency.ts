@@ -1,5 +1,5 @@
 import type { Span } from '../../core/diagnostic.ts'
-import { asksLeft } from '../interpret/walk.ts'
+import { readsRemainingTime } from '../interpret/walk.ts'
 import type { StackDecl, WorldClause } from '../tree.ts'
 import type { TMachine, TWorld } from '../typed.ts'
 import { report, type Scope, warn } from './context.ts'
@@ -21,8 +21,7 @@ export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, writte
   if (clocks && world.timersEarly !== Number.POSITIVE_INFINITY)
     refuse('timersEarly', 'with timed clocks a timer fires when it expires', 'remove this clause')
   const { running } = world
-  if (running && transport !== 'datagram')
-    refuse('clocks', 'running clocks require datagram links', '`links datagram`')
+  if (running && transport !== 'datagram') refuse('clocks', 'running clocks require datagram links', '`links datagram`')
   if (running && running.least > running.most) refuse('clocks', 'the minimum time between faults exceeds the maximum')
   const unbounded = Object.entries(world.faults).find(
     ([kind, most]) => kind !== 'restarts' && kind !== 'faults' && most === Number.POSITIVE_INFINITY,
@@ -55,7 +54,7 @@ export function refuseLeft(scope: Scope, world: TWorld, span: Span): void {
   const names = new Set([...(scope.model?.groups.values() ?? [])].flat())
   for (const name of names) {
     const machine = scope.model?.machine(name)
-    if (machine && asksLeft(machine))
+    if (machine && readsRemainingTime(machine))
       report(
         scope,
         'MU072',

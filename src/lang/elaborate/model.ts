@@ -10,6 +10,7 @@ import {
   type TProperty,
   type TStack,
 } from '../typed.ts'
+import { refuseLeft, warnNameCollisions } from './consistency.ts'
 import {
   didYouMean,
   excerpt,
@@ -27,7 +28,6 @@ import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
 import { firstAt, refuseRepeatedNames } from './repeats.ts'
-import { refuseLeft, warnNameCollisions } from './consistency.ts'
 import { named } from './source-names.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'

@@ -1,7 +1,7 @@
 import type { BinaryOp, Expr } from '../tree.ts'
 import type { TExpr, TOp, Type } from '../typed.ts'
 import { failed, report, type Scope } from './context.ts'
-import { inferPair, exprOf, infer } from './expr.ts'
+import { exprOf, infer, inferPair } from './expr.ts'
 import { ranked } from './ordered.ts'
 import { bool, duration, float32, int, isOrdered, isUnknown, join, nodeId, setOf, show, unknown } from './types.ts'
 

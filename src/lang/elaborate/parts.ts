@@ -1,5 +1,5 @@
 import type { Span } from '../../core/diagnostic.ts'
-import { isLibrary, meanings } from '../library.ts'
+import { candidateModules, isLibrary } from '../library.ts'
 import type { Ident, MachineDecl, MachinePart, MonitorDecl, PartDecl } from '../tree.ts'
 import { didYouMean, type Module, type Program, report, type Scope } from './context.ts'
 import { refuseRepeats } from './repeats.ts'
@@ -15,7 +15,7 @@ interface Included {
 }
 
 function moduleNamed({ program, module }: Where, path: Ident): Module | undefined {
-  return meanings(path.text, module).flatMap(name => program.modules.get(name) ?? [])[0]
+  return candidateModules(path.text, module).flatMap(name => program.modules.get(name) ?? [])[0]
 }
 
 function partsIn(module: Module | undefined, machine: Machine): Included[] {

@@ -1,6 +1,7 @@
 import type { RecordShape } from '../../core/shape.ts'
 import type { Fault, Ident, LinkOption, ModelPart, WorldClause } from '../tree.ts'
 import type { TExpr, TInitially, TOperator, TWorld, Type } from '../typed.ts'
+import { refuseInconsistentWorld } from './consistency.ts'
 import {
   didYouMean,
   excerpt,
@@ -16,7 +17,6 @@ import { exprOf, sourceExpr } from './expr.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
 import { handles, scheduleOf } from './schedule.ts'
-import { refuseInconsistentWorld } from './consistency.ts'
 import { isNamed, named } from './source-names.ts'
 import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } from './types.ts'
 

@@ -63,6 +63,8 @@ function repairParses({ start, tokens, from, at: stuck }: Attempt, at: number, r
 function wordsOf(rules: Rules): Set<string> {
   const symbols = Object.values(rules).flatMap(all => all.flatMap(rule => rule.symbols))
   return new Set(
-    symbols.flatMap(symbol => (typeof symbol === 'object' && /^\w/.test(symbol.literal ?? '') ? (symbol.literal ?? []) : [])),
+    symbols.flatMap(symbol =>
+      typeof symbol === 'object' && /^\w/.test(symbol.literal ?? '') ? (symbol.literal ?? []) : [],
+    ),
   )
 }

@@ -36,7 +36,7 @@ export interface Frame {
 export type AnyWork = Work<any, any>
 
 /** Receives the runtime error of an assertion, so that the other assertions of the step are still checked. */
-export type BrokeOff = (assertion: string, error: Breach) => void
+export type AssertionErrorHandler = (assertion: string, error: Breach) => void
 
 export class Scope {
   readonly program: TProgram
@@ -45,8 +45,8 @@ export class Scope {
   /** Where each slot's value lies in `Frame.locals`. */
   readonly slots = new Map<string, number>()
   /** If this is absent, a runtime error in an assertion aborts the step. */
-  readonly onAssertionError: BrokeOff | undefined
-  constructor(program: TProgram, file: string, onAssertionError?: BrokeOff) {
+  readonly onAssertionError: AssertionErrorHandler | undefined
+  constructor(program: TProgram, file: string, onAssertionError?: AssertionErrorHandler) {
     this.program = program
     this.file = file
     this.onAssertionError = onAssertionError

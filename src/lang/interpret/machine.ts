@@ -7,7 +7,7 @@ import type { Given } from '../../core/work.ts'
 import { memberIndex } from '../positions.ts'
 import type { TExpr, THandler, TMachine, TProgram } from '../typed.ts'
 import { compile } from './expressions.ts'
-import { type AnyWork, at, type BrokeOff, type Frame, Scope } from './frame.ts'
+import { type AnyWork, type AssertionErrorHandler, at, type Frame, Scope } from './frame.ts'
 import { fieldOf } from './operators.ts'
 import { compileBody } from './statements.ts'
 
@@ -16,7 +16,11 @@ type AnyRules = Rules<any, any>
 type Values = Record<string, Value>
 
 /** The reducer of a machine, run from its checked tree. It does what the generated one does, more slowly. */
-export function interpretMachine(machine: TMachine, program: TProgram, onAssertionError?: BrokeOff): AnyMachine {
+export function interpretMachine(
+  machine: TMachine,
+  program: TProgram,
+  onAssertionError?: AssertionErrorHandler,
+): AnyMachine {
   const scope = new Scope(program, machine.file)
   const rules: AnyRules = {
     state: machine.state,
@@ -122,7 +126,11 @@ function freshOf(machine: TMachine, scope: Scope): (context: Context<Values>) =>
 type React = Reaction<AnyWork>
 
 /** Builds the dispatch table, keyed by input name and phase (`''` for a machine without phases). */
-function reactOf(machine: TMachine, program: TProgram, onAssertionError: BrokeOff | undefined): AnyRules['react'] {
+function reactOf(
+  machine: TMachine,
+  program: TProgram,
+  onAssertionError: AssertionErrorHandler | undefined,
+): AnyRules['react'] {
   const table = new Map<string, React>()
   const phasesOf = (phases: readonly string[]) => (phases.length === 0 ? [''] : phases)
   for (const one of machine.ignores) {

@@ -146,7 +146,7 @@ export function* expressionsOf(fn: TFn): Generator<TExpr> {
 const usesLeftCache = new WeakMap<TMachine, boolean>()
 
 /** Whether a machine uses `left(t)`, the remaining time of a timer. */
-export function asksLeft(machine: TMachine): boolean {
+export function readsRemainingTime(machine: TMachine): boolean {
   const known = usesLeftCache.get(machine)
   if (known !== undefined) return known
   const bodies = [...machine.handlers, ...machine.routines].map(one => one.body)

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { TModel, TProgram } from '../typed.ts'
 import { activityOf } from './activity.ts'
 import { deadGuards, deadHandlers, lintWorld } from './unreachable.ts'
-import { vacuousProperties, lintMutant, uncheckedProperties } from './vacuous.ts'
+import { lintMutant, uncheckedProperties, vacuousProperties } from './vacuous.ts'
 
 /**
  * Warns about a well-typed program whose search would prove less than it seems to. `baseOf` maps each derived model to its base. A base

@@ -1,5 +1,5 @@
 import type { Random } from '../../core/random.ts'
-import type { Rule, GrammarSymbol } from '../expected.ts'
+import type { GrammarSymbol, Rule } from '../expected.ts'
 import grammar from '../grammar.gen.ts'
 import { reserved } from '../lexer.ts'
 

@@ -7,7 +7,7 @@ import type { TBlock, TExpr, TFn, THandler, TMachine, TRoutine, Type } from './t
  * Over-approximates the enum variants that are ever constructed: by handlers whose input can occur, by initial values, or in values from
  * outside. A match arm for any other variant is dead.
  */
-export class Made {
+export class ConstructedVariants {
   readonly #cases = new Set<string>()
   readonly #seen = new Set<unknown>()
 

@@ -1,10 +1,10 @@
 import type { Span } from '../core/diagnostic.ts'
+import { type Asymmetry, containsNodeIds } from './asymmetry.ts'
 import { expressionsIn, expressionsOf, partsOf, partsOfStmt, statementsIn, within } from './interpret/walk.ts'
-import { namesNodes, type Telling } from './telling.ts'
 import type { TExpr, TFn, TMachine, TStmt } from './typed.ts'
 
 /** An assignment such as `field := Some(min(nodes))`, which stores the node with the lowest id (or the highest, with `max`). */
-export interface Chosen {
+export interface IdChoice {
   readonly machine: string
   readonly file: string
   readonly field: string
@@ -15,7 +15,7 @@ export interface Chosen {
 }
 
 /** The choice by id that a statement makes, if it does nothing else. */
-export function choiceById({ name, file }: TMachine, stmt: TStmt): Chosen | undefined {
+export function choiceById({ name, file }: TMachine, stmt: TStmt): IdChoice | undefined {
   if (stmt.kind !== 'assign' || !('field' in stmt.target) || stmt.path.length > 0) return undefined
   const { value } = stmt
   const chosen = value.kind === 'some' ? value.of : value
@@ -29,15 +29,16 @@ export function choiceById({ name, file }: TMachine, stmt: TStmt): Chosen | unde
  * Escape analysis: finds where a node chosen by its id is passed on, or affects the candidates of a later choice. All other uses only
  * test it for equality or membership, so the choice among symmetric nodes does not matter.
  */
-export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
+export function findEscapes(machine: TMachine, all: readonly IdChoice[]): Asymmetry[] {
   const chosen = all.filter(one => one.machine === machine.name)
   const fields = new Set(chosen.map(one => one.field))
   const isChosen = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
-  const found: Telling[] = []
+  const found: Asymmetry[] = []
   const report = ({ span }: { readonly span: Span }) =>
     found.push({ file: span.file ?? machine.file, span, what: 'passes on a node that was chosen by its id' })
   const checkOperands = (exprs: Iterable<TExpr>) => {
-    for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isChosen(part)) report(part)
+    for (const expr of exprs)
+      if (containsNodeIds(expr.type)) for (const part of partsOf(expr)) if (isChosen(part)) report(part)
   }
   for (const { body } of [...machine.handlers, ...machine.routines]) {
     checkOperands(expressionsIn(body))

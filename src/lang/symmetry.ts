@@ -1,10 +1,10 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { Value } from '../core/value.ts'
-import { builtinForms, expressionForms, operatorForms, type Permuted } from './forms.ts'
-import { bindsOf, partsOf, partsOfStmt, routineCalledBy, statementsIn } from './interpret/walk.ts'
-import { type Chosen, choiceById } from './ordering.ts'
+import { type Asymmetry, containsNodeIds } from './asymmetry.ts'
 import { ConstantPropagation } from './constant-propagation.ts'
-import { namesNodes, type Telling } from './telling.ts'
+import { builtinForms, expressionForms, operatorForms, type Permuted } from './forms.ts'
+import { choiceById, type IdChoice } from './id-choice.ts'
+import { bindsOf, partsOf, partsOfStmt, routineCalledBy, statementsIn } from './interpret/walk.ts'
 import { hasRange, isTotal } from './total.ts'
 import type {
   TArm,
@@ -26,10 +26,10 @@ import type {
  * or a rule here shows that this use of it is. Branches that the configuration excludes are skipped. The analysis is conservative:
  * reported code may still be symmetric.
  */
-export class Alike {
-  readonly found: Telling[] = []
+export class SymmetryAnalysis {
+  readonly found: Asymmetry[] = []
   /** The assignments that choose a node by its id. If `machine` is called without `idle`, they are reported in `found` instead. */
-  readonly chosen: Chosen[] = []
+  readonly chosen: IdChoice[] = []
   readonly #fixed: (node: Value) => boolean
   readonly #ordered: boolean
   #file = ''
@@ -89,7 +89,7 @@ export class Alike {
       this.#inspect(expr)
       return
     }
-    if (permuted === 'compares' && parts.some(one => namesNodes(one.type))) this.#report(expr.span, 'orders nodes')
+    if (permuted === 'compares' && parts.some(one => containsNodeIds(one.type))) this.#report(expr.span, 'orders nodes')
     if (permuted === 'enumerates' && parts.some(one => isOrderedById(one.type)))
       this.#report(expr.span, expr.type.kind === 'list' ? 'sorts nodes' : 'orders nodes')
     for (const part of parts)
@@ -109,15 +109,15 @@ export class Alike {
     const { span } = expr
     switch (expr.kind) {
       case 'literal':
-        if (namesNodes(expr.type) && !this.#fixed(expr.value)) this.#report(span, 'names a node')
+        if (containsNodeIds(expr.type) && !this.#fixed(expr.value)) this.#report(span, 'names a node')
         return
       case 'const':
-        if (namesNodes(expr.type)) this.#report(span, 'names nodes')
+        if (containsNodeIds(expr.type)) this.#report(span, 'names nodes')
         return
       case 'connected':
         // Its operands may be numbers.
         for (const end of [expr.a, expr.b])
-          if (namesNodes(end.type)) this.#expr(end)
+          if (containsNodeIds(end.type)) this.#expr(end)
           else if (end.kind !== 'literal' || !this.#fixed(end.value)) this.#report(end.span, 'names a node')
         return
       case 'call':
@@ -126,7 +126,7 @@ export class Alike {
         this.#all(partsOf(expr))
         return
       case 'extern':
-        if ([expr, ...expr.args].some(one => namesNodes(one.type))) this.#report(span, 'calls an extern function')
+        if ([expr, ...expr.args].some(one => containsNodeIds(one.type))) this.#report(span, 'calls an extern function')
         return
       case 'if': {
         const truth = this.#constants.truthOf(expr.condition)
@@ -145,7 +145,7 @@ export class Alike {
         this.#unordered(expr.right)
         return
       case 'builtin':
-        if (namesNodes(expr.type)) this.#report(span, 'orders nodes')
+        if (containsNodeIds(expr.type)) this.#report(span, 'orders nodes')
         // The rounding of a sum of floats depends on their order.
         if (expr.op === 'sum' && expr.type.kind === 'float32') this.#all(expr.args)
         else for (const arg of expr.args) this.#unordered(arg)
@@ -183,7 +183,7 @@ export class Alike {
     if (arms.length === match.arms.length) {
       this.#expr(subject)
       for (const arm of arms) this.#pattern(arm.pattern, subject.type, span)
-    } else if (namesNodes(subject.type) && arms.some(arm => bindsOf(arm.pattern).length > 0)) this.#expr(subject)
+    } else if (containsNodeIds(subject.type) && arms.some(arm => bindsOf(arm.pattern).length > 0)) this.#expr(subject)
     this.#all(arms.map(arm => arm.where))
     return arms
   }
@@ -191,7 +191,7 @@ export class Alike {
   /** A quantifier stops at the first element that decides it, so whether it meets a runtime error may depend on the order. */
   #quantified(expr: Extract<TExpr, { kind: 'quantified' }>): void {
     const [, ...inner] = partsOf(expr)
-    if (expr.ranges.some(({ source }) => namesNodes(source.type)) && !inner.every(isTotal))
+    if (expr.ranges.some(({ source }) => containsNodeIds(source.type)) && !inner.every(isTotal))
       this.#report(expr.span, 'may meet a runtime error, or stop before it, depending on the order of ids')
     for (const { source } of expr.ranges) this.#unordered(source)
     this.#expr(expr.body)
@@ -225,7 +225,7 @@ export class Alike {
 
   /** Checks a generator whose iteration order affects the result. */
   #sequence({ source, where, by }: TGenerator, span: Span): void {
-    if (isOrderedById(source.type) || by.some(one => namesNodes(one.type))) this.#report(span, 'sorts nodes')
+    if (isOrderedById(source.type) || by.some(one => containsNodeIds(one.type))) this.#report(span, 'sorts nodes')
     this.#all([source, where, ...by])
   }
 
@@ -372,5 +372,5 @@ function accumulationOp(
 
 /** Whether the iteration order of a set or map depends on node ids. */
 function isOrderedById(type: Type): boolean {
-  return (type.kind === 'set' && namesNodes(type)) || (type.kind === 'map' && namesNodes(type.key))
+  return (type.kind === 'set' && containsNodeIds(type)) || (type.kind === 'map' && containsNodeIds(type.key))
 }

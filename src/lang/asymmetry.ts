@@ -3,7 +3,7 @@ import type { Shape } from '../core/shape.ts'
 import type { Type } from './typed.ts'
 
 /** A source position that may distinguish nodes by their ids, and so break symmetry. */
-export interface Telling {
+export interface Asymmetry {
   readonly file: string
   readonly span: Span
   readonly what: string
@@ -12,7 +12,7 @@ export interface Telling {
 const cache = new WeakMap<Type, boolean>()
 
 /** Whether values of this type can contain node ids. */
-export function namesNodes(type: Type): boolean {
+export function containsNodeIds(type: Type): boolean {
   const known = cache.get(type)
   if (known !== undefined) return known
   const made = containsNodes(type, new Set())
