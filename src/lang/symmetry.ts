@@ -82,7 +82,10 @@ export class SymmetryAnalysis {
   // ---------------------------------------------------------------- expressions
 
   #expr(expr: TExpr): void {
-    if (expr.kind === 'binary' && this.#skipsRight(expr)) return
+    if (expr.kind === 'binary' && this.#skipsRight(expr)) {
+      this.#constantCondition(expr.left)
+      return
+    }
     const permuted = permutedOf(expr)
     const parts = partsOf(expr)
     if (permuted === 'inspected') {
@@ -99,6 +102,15 @@ export class SymmetryAnalysis {
 
   #skipsRight({ op, left }: Extract<TExpr, { kind: 'binary' }>): boolean {
     return ['and', 'or', 'implies'].includes(op) && this.#constants.truthOf(left) === (op === 'or')
+  }
+
+  /** The value of such a condition is known, but an operand that is evaluated first may still fail at some nodes only. */
+  #constantCondition(expr: TExpr): void {
+    if (this.#constants.value(expr) === undefined) {
+      if (!isTotal(expr)) this.#expr(expr)
+    } else if (expr.kind === 'not') this.#constantCondition(expr.operand)
+    else if (expr.kind === 'binary')
+      for (const one of this.#skipsRight(expr) ? [expr.left] : partsOf(expr)) this.#constantCondition(one)
   }
 
   #all(exprs: readonly (TExpr | undefined)[]): void {
@@ -130,6 +142,7 @@ export class SymmetryAnalysis {
         return
       case 'if': {
         const truth = this.#constants.truthOf(expr.condition)
+        if (truth !== undefined) this.#constantCondition(expr.condition)
         this.#all(truth === undefined ? partsOf(expr) : [truth ? expr.then : expr.otherwise])
         return
       }
@@ -256,6 +269,7 @@ export class SymmetryAnalysis {
     if (stmt.kind === 'if') {
       const truth = this.#constants.truthOf(stmt.condition)
       if (truth !== undefined) {
+        this.#constantCondition(stmt.condition)
         this.#block(truth ? stmt.then : (stmt.otherwise ?? []))
         return
       }

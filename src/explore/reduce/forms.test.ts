@@ -143,6 +143,13 @@ describe('a reduction keeps a violation', () => {
     expect(exchangeable(model, closed)).toMatchObject({ classes: [], telling: [expect.anything()] })
   })
 
+  test('that is a runtime error in a constant condition', () => {
+    const handler = 'if { self: 1 }[min(config.peers)] > 0 and false { gone := true }'
+    const { model, closed } = runners(handler, 'world { operator Go at any node }')
+    expect(search(closed).verdict).toBe('violated')
+    expect(exchangeable(model, closed)).toMatchObject({ classes: [], telling: [expect.anything()] })
+  })
+
   test('that needs the joint budget for another node', () => {
     const world = 'world { operator Stop at 1  operator Go at 2  faults <= 1 }'
     const { model, closed } = runners('gone := true', `${world} always safe: not 2.gone`)
