@@ -1,0 +1,52 @@
+/// Recovery from a failed monitor, start or stop.
+
+use cluster/models/abstract-ring: Gone
+use cluster/models/recovery: RecoveryCounts, BaseDies, Forgive, StepBack
+use cluster/models/single-faults: ClusterFailing, ClusterFails
+use cluster/models/world: Command, Die, Fail, web
+
+scenario "a monitor finds the resource stopped, and it restarts in place" on ClusterFails {
+  settle
+  run Die at 1
+  expect ActiveOnce.active == {}
+  settle
+  expect ActiveOnce.active == { web: { 1 } } and 1.own.failures != [] and FencedIsOff.off == {}
+}
+
+scenario "a start fails, and the resource starts on the next node without fencing" on ClusterFailing {
+  settle
+  run Fail at 2
+  run Command(wish: Standby) at 1
+  settle
+  expect [f.task for f in 2.own.failures] == ["start"]
+  expect ActiveOnce.active == { web: { 3 } } and FencedIsOff.off == {}
+}
+
+scenario "a stop fails, and the node is fenced before the resource starts elsewhere" on ClusterFailing {
+  settle
+  run Fail at 1
+  run Command(wish: Standby) at 1
+  settle
+  expect not 1.up and ActiveOnce.active == { web: { 1 } }
+  run Gone(peer: 1) at 4
+  settle
+  expect FencedIsOff.off == { 1 } and ActiveOnce.active == { web: { 2 } }
+}
+
+scenario "a group moves at its migration threshold, and may return only after a cleanup" on RecoveryCounts {
+  settle for 3s
+  run BaseDies at 1
+  settle for 3s
+  run BaseDies at 1
+  settle for 3s
+  expect 1.active == { "base", "service" } and 2.active == {}
+  run BaseDies at 1
+  settle for 3s
+  expect 1.active == {} and 2.active == { "base", "service" }
+  run StepBack at 2
+  settle for 3s
+  expect 1.active == {} and 2.active == {}
+  run Forgive at 1
+  settle for 3s
+  expect 1.active == { "base", "service" }
+}
