@@ -221,3 +221,13 @@ machine Resender {
       ?.sends.map(one => one.name),
   ).toEqual(['Ping'])
 })
+
+test('a scenario sets a machine that only some groups run, and its errors are reported in its own file', () => {
+  const models = `machine A { config { n: int = 1 } }  machine B {}  stack As = A  stack Bs = B
+model M { nodes left: 1 of As  nodes right: 1 of Bs }`
+  const withSettings = (settings: string) =>
+    errorsOf({ models, story: `use models: M\n\n\nscenario "s" on M with { ${settings} } { settle }` })
+  expect(withSettings('A { n: 2 }')).toEqual([])
+  expect(withSettings('A { m: 2 }')).toEqual(['spec/story.mu:4 A has no configuration `m`'])
+  expect(withSettings('C { n: 2 }')).toContain('spec/story.mu:4 stack As has no machine `C`')
+})

@@ -1,4 +1,5 @@
 import type { Config, Ident, ModelDecl, ModelPart } from '../tree.ts'
+import type { TStack } from '../typed.ts'
 import { didYouMean, type Module, type Program, report, warn } from './context.ts'
 import { refuseRepeatedGroups } from './repeats.ts'
 import type { Placed } from './world.ts'
@@ -87,4 +88,11 @@ function warnDropped(where: Where, decl: ModelDecl, before: readonly Group[], no
     `${decl.name.text} drops ${dropped.map(name => `\`${name}\``).join(', ')} of ${decl.base?.text}: lines with \`of\` replace all groups`,
     `\`nodes ${group?.text ?? 'name'}: ${count}\`, without \`of\`, changes one group and keeps the others`,
   )
+}
+
+/** Whether a scenario's setting is meant for a group with this stack. One for an unknown machine goes to all groups, which report it. */
+export function appliesTo(config: Config, stack: TStack, all: readonly TStack[]): boolean {
+  if (config.kind === 'setting') return true
+  const hasMachine = ({ machines }: TStack): boolean => machines.some(one => one.name === config.machine.text)
+  return hasMachine(stack) || !all.some(hasMachine)
 }

@@ -23,7 +23,7 @@ import {
 } from './context.ts'
 import { deadlockOf, refuseClashes } from './deadlock.ts'
 import { exprOf } from './expr.ts'
-import { type Group, groupsOf } from './groups.ts'
+import { appliesTo, type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
@@ -127,12 +127,13 @@ export function elaborateModel(
   const model = modelScope(program, bases, monitors)
   const groups: TGroup[] = bases.map((base, i) => {
     const given = nodes[i] as Group
+    const ofScenario = (configs ?? []).filter(one => appliesTo(one, base.stack, stacks))
     return {
       ...base,
       configs: configsOf(
         scopeOf(program, given.module, model, true),
         base.stack,
-        [...given.configs, ...(configs ?? []).map(part => ({ part, module: given.module }))],
+        [...given.configs, ...ofScenario.map(part => ({ part, module: given.module }))],
         given.part.span,
       ),
     }

@@ -27,7 +27,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
     return undefined
   }
   refuseRepeatedSettings(scope, decl.configs)
-  const model = modelFor(program, symbol, decl.configs)
+  const model = modelFor(program, symbol, inFile(decl.configs, module.file))
   const inner = scopeOf(program, module, modelScope(program, model.groups as readonly TGroup[], model.monitors))
   const last = Math.max(0, ...model.groups.map(group => group.first + group.count - 1))
   const acts = decl.acts.flatMap((act): TAct[] => {
@@ -146,6 +146,14 @@ function modelFor(
 ): TModel {
   const made = program.models.get(symbol.decl.name.text)
   return made && configs.length === 0 ? made : elaborateModel(program, symbol.module, symbol.decl, configs)
+}
+
+/** A copy of a syntax tree whose spans name their file. A scenario's settings are checked within the model, which may be elsewhere. */
+function inFile<Tree>(tree: Tree, file: string): Tree {
+  if (Array.isArray(tree)) return tree.map(one => inFile(one, file)) as Tree
+  if (typeof tree !== 'object' || tree === null) return tree
+  const entries = Object.entries(tree).map(([key, one]) => [key, key === 'span' ? { ...one, file } : inFile(one, file)])
+  return Object.fromEntries(entries) as Tree
 }
 
 function inputsOf(model: TModel, input: 'message' | 'signal' | 'timer'): string[] {
