@@ -1,8 +1,8 @@
 /// The state of each node in the status section, and in particular whether an absent node may still have active resources.
 ///
-/// A node is *clean* if it shut down or was fenced. That is never stored on disk, so a starting cluster fences the nodes that it has
-/// not seen. Only the opposite evidence is stored: the last ring on which each node was seen, which invalidates any older belief that
-/// it is clean.
+/// A node is *clean* if it shut down or was fenced. Members keep this knowledge only in memory, so a starting cluster fences the nodes
+/// that it has not seen. On disk they store only the last ring on which each node was seen. That record invalidates any older belief
+/// that the node is clean.
 
 use cluster/outcomes: NodeHistory, mayRun, nodeHistoryOf
 use policy/cib: History, NodeEntry, NodeStateEntry
@@ -29,6 +29,9 @@ fn absenceOf(node: NodeEntry, seq: int): Absence =
 
 /// The state of an absent node, from the latest of the members' `absences`. It is clean only if that entry is no older than the last
 /// ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
+///
+/// Among entries of the same ring, a clean one wins. Among clean entries the one with the fewest active resources wins, and among
+/// unclean entries the one with the most.
 fn fromAbsences(
   node: NodeEntry,
   absences: list<Absence>,

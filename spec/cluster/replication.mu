@@ -1,5 +1,9 @@
 /// Replicates the configuration and orders requests, in the role of pacemaker-based.
 ///
+/// A *revision* is a ring id and an *epoch*, which counts the changes. Revisions are compared by ring first and then by epoch, like
+/// Raft's term and index (see `cluster/revisions`). A configuration's *lineage* lists its revision and then that revision's ancestors.
+/// An *edit* (`Revise`) is a compare-and-swap on one revision, whereas `Configure` replaces the CIB unconditionally.
+///
 /// On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
 /// configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
 /// there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
@@ -56,6 +60,7 @@ machine CibStore {
 
 /// An unanswered request of this node.
 ///
+/// - `order`: the request itself.
 /// - `base`: the epoch of the configuration when the request was made.
 /// - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
 /// - `revision`: the revision that the answer acknowledges.
@@ -113,7 +118,8 @@ fn needsQuorum(order: ClusterRequest): bool = not (order == RequestShutdown or o
 
 machine Replicator {
   config {
-    /// Whether members compare digests as well as revisions. Daemons need this, because ring ids can recur after disks are lost.
+    /// Whether members compare digests as well as revisions. Daemons need this, because a node that loses its disk may reuse a
+    /// ring id, so that two different configurations have the same revision.
     comparesDigests: bool = false
   }
   /// `Syncing` lasts from a membership change until the controller is `Serving`. Requests are applied only in `Accepting`.
@@ -123,7 +129,7 @@ machine Replicator {
     loaded: list<Configuration> = []
     /// The configurations of this node that lost a conflict, newest first.
     discarded: list<Configuration> = []
-    /// The current ring.
+    /// The current ring, even before its members have synchronised.
     synced: Ring = Ring(rep: self, seq: 0)
     /// Its members.
     replicas: set<Node> = {}
@@ -236,8 +242,8 @@ machine Replicator {
     return best
   }
 
-  /// Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. Two imported configurations have
-  /// no lineage to compare, and do not count as a conflict.
+  /// Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
+  /// was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
   routine adopt(given: Configuration) {
     let before = configuration()
     if given != before {
@@ -277,7 +283,7 @@ machine Replicator {
   on SubmitRequest(id, order) {
     when id not in keys(pending) else "the request is already pending"
     if order is Revise(_) and exists _, p in pending: p.order is Revise(_) {
-      // The log holds one receipt per node, so a node can have only one edit pending.
+      // The edit log detects a repetition only of each node's last edit, so a node can have only one edit pending.
       emit RequestAnswered(id, done: false)
       return
     }
@@ -311,8 +317,8 @@ machine Replicator {
     if revision() != before { pending[id].revision := Some(revision()) }
     if order is Revise(_) { pending[id].revision := Some(revision()) }
     pending[id].refused := not accepted
-    // A first attempt can be refused at once. A repeated edit may have been applied by a node that is now absent, and that copy is
-    // certain to lose only after all members have stored a revision of this ring.
+    // A first attempt can be refused at once. A repeated edit may have been applied by a node that is now absent. Its refusal waits
+    // until all members have stored a revision of this ring, which outranks that node's configuration when the node returns.
     if not accepted and not pending[id].repeated {
       answer(id, true)
       return
@@ -333,7 +339,8 @@ machine Replicator {
       return false
     }
     if edit.content == Unchanged {
-      // Only a strict majority confirms, so that one half of a split pair cannot outrank the other by an empty edit.
+      // Only a ring with a strict majority of the nodes takes a new revision here. Otherwise one node of a split two-node cluster could
+      // outrank the other by an empty edit.
       if 2 * size(replicas) > size(ringNodesOf(before.cluster)) { confirmEpoch() }
       return true
     }
@@ -351,8 +358,8 @@ machine Replicator {
   fn isCurrent(base: Revision): bool = base.epoch == revision().epoch and base in configuration().lineage
 
   /// Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
-  /// entries of the current term. A revision of an earlier ring could still lose to a change that an intermediate ring left on one
-  /// node.
+  /// entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
+  /// stored on a ring between that one and this one.
   routine confirmEpoch() {
     when revision().ring != synced and revision().epoch > 0 else "the revision is from this ring, or is the initial CIB"
     let confirmed = revision() with { ring: synced }

@@ -1,8 +1,8 @@
 /// corosync's cfg service. An operator reloads the configuration on all members, kills a member, or shuts this node down if its clients
-/// agree. The host gives each client a unique number, and handles files, keys and the process itself.
+/// agree. The *host* is the daemon that runs this machine. It gives each client a unique number, and handles files, keys and its own exit.
 ///
-/// Messages. Members multicast `ReloadConfig`, `KillNode` and `ShutdownNode`, and accept `ActivateCrypto`. Their delivery produces the
-/// `…Ordered` signals for the host.
+/// Messages. Members multicast `ReloadConfig`, `KillNode` and `ShutdownNode`. Only members that run corosync itself send
+/// `ActivateCrypto`. The delivery of these messages produces the `…Ordered` signals, which are commands to the host.
 ///
 /// In a normal shutdown, a client sends `AskShutdown`, and each tracker (a client that asked to be consulted) receives
 /// `ShutdownProposed`. When all have agreed, the node multicasts `ShutdownNode`, and emits `ShutdownOrdered` on its delivery.
@@ -36,7 +36,7 @@ signal ShutdownProposed(client: int, mode: ShutdownMode)
 /// To the host: reload the configuration. The host answers with `ReloadEnded` if a local client waits for the result.
 signal ReloadOrdered(from: Node, client: int?)
 signal ReloadEnded(client: int, succeeded: bool)
-/// To the host: encrypt with the key that was read.
+/// To the host: encrypt with the key that the last reload read.
 signal KeyChangeOrdered
 /// To the host: exit at once, without leaving the ring, so that the others treat this node as lost.
 signal KillOrdered(from: Node, reason: text)
@@ -49,7 +49,7 @@ signal ShutdownVetoed(refused: int, silent: int)
 /// A shutdown that waits for the replies of the `silent` trackers.
 type ShutdownProposal = { client: int, mode: ShutdownMode, silent: set<int>, refused: set<int> }
 
-/// While no ring delivers them, requests must not pile up.
+/// The limit on this node's undelivered reload requests, which would otherwise accumulate while no ring is installed.
 const mostReloads: int = 16
 
 machine Cfg {
@@ -160,6 +160,7 @@ machine Cfg {
     decide(open)
   }
 
+  /// Stores the proposal, and decides it once every tracker has replied.
   routine review(open: ShutdownProposal) {
     proposal := Some(open)
     if open.silent == {} { decide(open) }
@@ -180,7 +181,7 @@ machine Cfg {
     cancel replies
   }
 
-  /// The node stops when the ring has delivered this, so the others log why it leaves.
+  /// Multicasts `ShutdownNode`. The node stops only when that message is delivered, so that the other members can log why it leaves.
   routine depart(client: int) {
     emit CfgAnswered(client, call: ShutdownCall, result: CfgOk)
     when not departing else "it is announced already"

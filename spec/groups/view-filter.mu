@@ -6,6 +6,9 @@
 /// evicted and must restart. If no part can be chosen safely, the group blocks and reports why. A *lineage* is a sequence of views that
 /// continue one state, numbered by *generation*.
 ///
+/// A dirty process has the standing `Active`. An *incarnation* is one start of a process. A *round* is one exchange of reports on a ring,
+/// and a *stamp* is a ring id with a round number.
+///
 /// Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
 /// administrator's choice of part), `Enters`, `Leaves` and `App` (application data). The signals are declared in
 /// `groups/view-filter-messages`.
@@ -19,8 +22,9 @@
 ///    stores the next view in `memory`, multicasts `Ready` and enters `Installing`.
 /// 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Stable`.
 ///
-/// Invariants. `groups/properties` states VS1 to VS9: in short, views have one origin, and their members receive the same messages.
-/// `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with atomic exchanges, `Late2` and `Late3`
+/// Invariants. `groups/properties` states VS1 to VS9: in short, all dirty processes of a view come from one previous view,
+/// in which they received the same messages.
+/// `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with exchanges that always complete, `Late2` and `Late3`
 /// (groups/models/view-filter-delayed) with interrupted ones, and `Viewed2` (groups/models/views) with votequorum.
 ///
 /// Design notes:
@@ -28,14 +32,15 @@
 /// - Nodes without a process take part in the exchange too, so that every quorum has a node that remembers the latest view.
 /// - Parts are distinguished by company, not by previous ring: after an undecided exchange, different parts share a previous ring
 ///   (mutant LastRingIsEnough).
-/// - All members store a view before any installs it (InstallsAtOnce), and a sole part does not continue if a node remembers a later
-///   view (NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
-/// - A lineage is identified by the stamp of its first view, since one creator may start two in one incarnation. A part that is named
-///   although it is behind starts a new lineage.
+/// - All members store a view before any installs it (mutant InstallsAtOnce), and a sole part does not continue if a node remembers a
+///   later view (mutant NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
+/// - A lineage is identified by the stamp of its first view. A node id and incarnation would not do, because a node may start two
+///   lineages in one incarnation. If an administrator chooses a part although a later view exists, that part starts a new lineage.
 ///
-/// Not covered: random incarnations (they are a counter on disk), dlm_controld's choice by size (never safe alone), views without
-/// quorum, and state transfer, which starts at the view that lists a process in `joined`. A loss of quorum without a new ring or round
-/// takes effect with the next one. A filter serves one group. A paused node is treated as a slow one.
+/// Limits. Incarnation numbers come from a counter on disk, and are not random. Unlike dlm_controld, the filter never chooses a part by
+/// its size, because size alone is not safe. No view is installed without quorum. State transfer is left to the application, and starts
+/// at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A filter
+/// serves one group. A paused node is treated as a slow one.
 
 use totem/types: Ring, Stamp, ViewId, View, Standing, Memory, Report
 use groups/view-filter-messages: Reason, Cause, FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum,
@@ -50,8 +55,8 @@ machine ViewFilter {
     participants: set<Node>? = None
     /// Whether a process is in the group from the start of the node. Otherwise it joins explicitly.
     present: bool = true
-    /// Whether at most one partition can be quorate. If not, as with two_node, a partition waits until the other is confirmed as
-    /// fenced.
+    /// Whether at most one partition can be quorate. If not, as with two_node, the group blocks while a member of the latest view is
+    /// absent, until `NameWinner` confirms that it was fenced.
     uniqueQuorum: bool = true
   }
   require match config.participants {
@@ -64,11 +69,14 @@ machine ViewFilter {
 
   durable {
     incarnation: int = 0
+    /// The last view that an exchange decided on this node, whether or not it was installed.
     memory: Memory? = None
   }
   state {
+    /// The current ring and round.
     at: Stamp = Stamp(ring: Ring(rep: self, seq: 0), round: 0)
     members: set<Node> = {}
+    /// Whether the current ring is quorate, or `None` while that is unknown.
     verdict: bool? = None
     /// A quorum result that arrived before its ring.
     early: EarlyQuorum? = None
@@ -82,12 +90,14 @@ machine ViewFilter {
     closing: bool = false
     /// The process's messages that have not been delivered back to this node yet.
     pending: list<text> = []
+    /// The number of membership events published in this round.
     position: int = 0
   }
   state in Exchanging, Blocked, Installing {
     reports: map<Node, Report> = {}
   }
   state in Exchanging, Blocked {
+    /// The node whose part an administrator or fencer has chosen to continue.
     named: Node? = None
   }
   state in Blocked {
@@ -125,6 +135,8 @@ machine ViewFilter {
     emit FilterSend(message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady)))
   }
 
+  /// Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors: its `foreign` lists the dirty
+  /// nodes outside this node's part.
   routine decideExchange() {
     when members subset keys(reports) else "some members have not reported"
     match outcome() {

@@ -1,9 +1,10 @@
 /// The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
-/// to the local process, which is a client of the node. A node has one such group, with one process in it.
+/// to the local process, which is a client of the node. A node has one such group, with one process in it. A process is *clean* if it
+/// joins without application state.
 ///
-/// Messages. The filters' messages travel as `FilterMcast` in the ring's total order, after the synchronisation of services. On the
-/// wire this is a multicast to a closed process group without members, so corosync orders it and delivers it to no client. Clients use
-/// the `View…` signals below.
+/// Messages. The filters' messages travel as `FilterMcast` in the ring's total order. On a new ring they are held until the services
+/// have synchronised. On the wire each is a multicast to a CPG group that no process joins, so corosync orders it and delivers it to no
+/// client. Clients use the `View…` signals below.
 ///
 /// In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
 /// `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
@@ -56,10 +57,11 @@ machine Views {
     underWay: int = 1_048_576
   }
   state {
+    /// The local process, from its join until its leave is complete.
     ours: Process? = None
     /// The last process with state was evicted, and no clean process has joined since.
     evicted: bool = false
-    /// The sizes of its messages that have not come back yet, overhead included.
+    /// The sizes of the process's messages that have not been delivered back to this node yet, including their headers.
     owed: list<int> = []
     ring: Ring? = None
     synchronised: bool = false
@@ -96,7 +98,8 @@ machine Views {
     }
   }
 
-  /// Checks a join with state. After an eviction only a clean process may join, and the view cannot belong to a future ring.
+  /// Checks a join with state. After an eviction only a clean process may join, and the view's lineage cannot have started on a
+  /// later ring than the current one.
   fn checkRejoin(view: ViewId): ViewResult = match ring {
     None => TryAgain
     Some(now) => if evicted then Access else if view.lineage.ring.seq > now.seq then InvalidParam else Ok

@@ -1,4 +1,6 @@
 /// Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why.
+///
+/// `work` is the scheduler's state after a run. `r` is an index into its resources, and `h` or `host` an index into its nodes.
 
 use policy/cib: Cib, Order
 use policy/unpack/failures: reachedThreshold, historyOn, onFailOf
@@ -36,9 +38,12 @@ type NodeObstacle as "Bar" = { host: int, obstacle: Obstacle }
 type Cause =
   | Disabled
   | Unmanaged
+  // The resource is recorded as active, but the scheduler may not act on it, for example after a failure with on-fail=block.
   | Blocked
   | Inquorate
+  // The resource depends on a ticket that is not granted, or is in standby.
   | Ticketless(ticket: text)
+  // The resource may run only while the site does not own this ticket (see `policy/constraints/unowned`), and the ticket is granted.
   | TicketOwned(ticket: text)
   | NoEligibleNode as "Barred"(obstacles as "bars": list<NodeObstacle>)
 
@@ -48,6 +53,7 @@ type Outage as "Lack" = { goal: Goal, cause: Cause, dependents as "followers": l
 /// Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
 fn outagesOf(work: SchedulerState, missing: map<Goal, int>): list<Outage> {
   let causes = { g: causeOf(work, g, r) for g, r in missing }
+  // A goal waits for an unmet prerequisite if its own cause is not sufficient, or if both have the same cause other than `Disabled`.
   let awaited = {
     g: [
       n
@@ -77,7 +83,7 @@ fn isSufficientCause(cause: Cause): bool = match cause {
   _ => true
 }
 
-/// The end of a chain of goals that wait for each other. For a cycle, it is the least member.
+/// Follows each goal's first awaited prerequisite until a goal awaits none. For a cycle, it returns the cycle's least goal.
 fn rootOf(awaited: map<Goal, list<Goal>>, goal: Goal): Goal {
   var path: list<Goal> = []
   var current = goal
@@ -128,7 +134,8 @@ fn selfAndAncestors(work: SchedulerState, r: int): set<int> = match work.resourc
 
 // ------------------------------------------------------------------ obstacles on each node
 
-/// The obstacle to starting the resource on each available node of a suitable kind.
+/// The obstacle to starting the resource on each available node that could run it. Fence devices and remote connections run only on
+/// cluster nodes. A bundle's primitive runs only on that bundle's nodes, and no other resource runs there.
 fn obstaclesToStart(work: SchedulerState, r: int): list<NodeObstacle> {
   let resource = work.resources[r]
   let inside = resource.bundle != None and topOf(work, r) != r

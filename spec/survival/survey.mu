@@ -1,4 +1,5 @@
-/// The summary of a scheduler run that the search stores: where each resource is active, and which resources are not running.
+/// The summary of a scheduler run: where each resource is active, and which resources are not running. `muster check CIB.xml` stores
+/// these summaries while it explores sequences of failures. Nodes (`h`) and resources (`r`) are indices into the scheduler's state.
 
 use policy/unpack/failures: failureTimeoutOf
 use policy/unpack/options: lacksFenceDevice
@@ -18,6 +19,7 @@ type Service = {
   auxiliary: bool,
   // It stops together with the container in which it runs.
   contained: bool,
+  // Its `critical` meta-attribute.
   critical: bool,
   // Its migration-threshold, or 0 if it has none. `expires` is true if it has a failure-timeout.
   threshold: int,
@@ -29,7 +31,7 @@ type Service = {
 }
 
 /// The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
-/// plans no change) and is able to start resources at all.
+/// plans no change) and can start resources, which requires a node and, if fencing is enabled, a fence device.
 type Survey = { services: map<text, Service>, available: set<int>, outages as "lacks": list<Outage> }
 
 fn surveyOf(work: SchedulerState, quiescent: bool): Survey {
@@ -60,6 +62,7 @@ fn servicesOf(work: SchedulerState): map<text, Service> {
 }
 
 /// The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
+/// The duplicate is the target of a partial migration, or the source of a dangling one.
 fn migrationDuplicates(resource: Resource): set<int> = match resource.migration {
   Some(m) => { m.target }
   None => toSet(resource.dangling)
@@ -109,8 +112,8 @@ fn isStuck(work: SchedulerState, service: Service): bool {
       and exists h in service.hosts: exists f in work.cib.nodes[h].failures: f.name == resource.name
 }
 
-/// Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
-/// its first container represents all of them.
+/// Whether this resource of a bundle may be inactive without counting as an outage. One running container is enough for a bundle, and
+/// only the primitive inside it, which is cloned, must then run too. If no container runs, only the first one counts as an outage.
 fn isSpare(work: SchedulerState, service: Service): bool {
   let replicas = work.resources[work.resources[service.instance].bundle ?? service.instance].replicas
   if replicas == [] { return false }

@@ -6,21 +6,22 @@ use totem/types: Ring, Flag
 /// auto_tie_breaker and auto_tie_breaker_node.
 type TieBreaker = Off | Lowest | Highest | Listed(list<Node>)
 
-/// quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
-/// must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
-/// together, and each node must have one vote.
+/// The settings of quorum.device. A node counts the device's votes while the device's polls on that node cast them. The device must poll
+/// within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, each of the N nodes must have one vote, and the
+/// device has N - 1.
 type Device = { votes: int?, timeout: duration, syncTimeout: duration }
 
 /// The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
 type Settings = { votes: map<Node, int>, expectedVotes: int?, twoNode: bool, device: Device? }
 
-/// Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
-/// below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
-/// wait_for_all is cancelled.
+/// Selects the behaviour that the manual page votequorum(5) describes, or the actual behaviour of corosync 3.1. corosync truncates the
+/// number of votes needed for quorum to eight bits, lets allow_downscale go below the configured expected votes, and never persists
+/// expected_votes_tracking. When wait_for_all is cancelled, it also resets the votes that operators have set.
 type Promises = Manual | Corosync31
 
 /// A node's record of another node or of itself. Only the votes of members count.
 type NodeRecord as "Standing" = { votes: int, expected: int, flags: set<Flag>, member: bool }
+/// The state of a node in query results. A `Departing` node has announced that it leaves, but is still in the ring.
 type NodeState = Member | Dead | Departing
 
 /// A quorum state, with the ring on which it was decided.
@@ -31,14 +32,14 @@ type Request = SetExpected | SetVotes | ReadConfig | Register | Unregister | Ren
 /// The result of a request. The variants correspond to libvotequorum's cs_error_t.
 type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists | TryAgain | WrongRing
 
-/// The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
+/// The quorum state. It is emitted after each synchronisation of services, and whenever `quorate` changes outside one.
 signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
 /// The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
 /// synchronisation it still describes the previous ring.
 signal QuorumReported(verdict: RingQuorum)
 signal GetQuorum
 /// The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
-/// being synchronised, which is never quorate.
+/// being synchronised, if any. It is reported as inquorate, because its quorum is not decided yet.
 signal VotesReported(votes: VoteCount, nodes: map<Node, NodeState>, undecided: RingQuorum?)
 /// Notifies the quorum device of a new ring. Its polls must name that ring.
 signal NodeListChanged(ring: Ring, members: set<Node>)
@@ -74,7 +75,7 @@ signal SetNodeVotes(node: Node, votes: int)
 signal SetDeviceVotes(votes: int)
 /// quorum.cancel_wait_for_all.
 signal CancelWaitForAll
-/// The configuration was read again (corosync-cfgtool -R), here as on every node.
+/// This node has read its configuration again. corosync-cfgtool -R causes this on every member.
 signal Reload(settings: Settings, succeeded: bool)
 /// Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
 signal ShutDown
@@ -123,7 +124,9 @@ fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
       }
 }
 
-/// When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
-/// membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
-/// end of the exchange.
+/// Selects when a member of a new ring multicasts its `NodeInfo`.
+///
+/// - `AtOnce`: it does so as soon as the ring is installed.
+/// - `InTurn`: it waits for `SyncTurn` from a model's abstract membership (`views`), and may receive other members' `NodeInfo` first.
+/// - `Synchronised`: it waits until `Sync` (totem/sync) synchronises the votequorum service. `Sync` also signals the end of the exchange.
 type Speaking = AtOnce | InTurn | Synchronised

@@ -1,16 +1,20 @@
 /// The part of `Votequorum` that handles changes at run time: operators' requests, configuration reloads and a clean shutdown.
+///
+/// In `recount` and `majority`, the first boolean argument allows the number of votes needed for quorum to fall.
 
 use totem/types: Change, Multicast, Leave
 use votequorum/messages: ExpectedVotesChanged, Answered, SetExpectedVotes, SetNodeVotes, SetDeviceVotes,
   CancelWaitForAll, Reload, ShutDown, votesOfDevice, deviceFits
 
 part of Votequorum {
-  /// Applies a delivered `Reconfigure`. Every member does so, including the sender.
+  /// Applies a delivered `Reconfigure`. Every member does so, including the sender. `about` is the node whose votes change, or `None`
+  /// for the quorum device.
   routine reconfigure(about: Node?, change: Change) {
     match change {
       ExpectedVotes(votes) => {
         if votes > 0 { setExpected(votes) }
         emit ExpectedVotesChanged(expected: mine().expected)
+        // allow_downscale does not go below `floor`. `barrier` is the value that expected_votes_tracking has stored.
         floor := votes
         if tracks() { known[self].expected := max(mine().expected, barrier) }
         recount(true, false)
@@ -64,6 +68,8 @@ part of Votequorum {
     emit Multicast(payload: Reconfigure(about: None, change: NodeVotes(votes)))
   }
 
+  /// Whether the votes present still reach quorum after a change. As in corosync, quorum must also be at least half of those votes,
+  /// which can fail only with two_node.
   fn keepsQuorumInReach(votes: int): bool {
     let needed = majority(highestExpected(), true)
     return votes >= 0 and needed >= total() div 2 and needed <= total()
@@ -97,6 +103,7 @@ part of Votequorum {
     // If both two_node and a device are configured, a registered device wins. Otherwise two_node does.
     let pairs = new.twoNode and not (new.device is Some(_) and registered())
     settings := new with { twoNode: pairs }
+    // A quorum device may operate only if no option conflicts with it and its votes are valid. `pairs` is the resulting two_node.
     operable :=
       new.device == None
         or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)

@@ -1,4 +1,5 @@
-/// The controller's handling of satellites that run resources.
+/// The controller's handling of satellites that run resources. A *satellite* is a node outside the ring, comparable to a Pacemaker
+/// Remote node. A *host* (`h`) is the index of a node in the CIB, and `remotes` maps the satellites' hosts to their node ids.
 ///
 /// `cluster/remote-nodes` manages their sessions. This part records their state in the replica, passes commands to them, and suspends
 /// transitions while their state is not settled.
@@ -16,7 +17,9 @@ part of Controller {
   /// The members and the online satellites.
   fn online(): set<Node> = members + { n for h, n in remotes where isOnline(replica.cluster.cib.nodes[h]) }
 
-  /// Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
+  /// Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`. `redefined` means
+  /// that resource parameters have changed, `acting` that this partition may fence, and `wait` is the grace period before a satellite
+  /// that has not reported is lost.
   routine awaitSatellites(redefined: bool) {
     let satellites = satellitesOf(replica.cluster)
     when satellites != {} or remotes != {} else "the cluster has no satellites"
@@ -37,7 +40,8 @@ part of Controller {
     if host in remotes { emit CommandSatellite(node: remotes[host], directive: directive) }
   }
 
-  /// The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
+  /// The satellite's report includes the outcome of the actions that were in flight. The satellite no longer needs to be fenced, so its
+  /// fencing steps are finished and the request to fence it is withdrawn.
   on RemoteFound(node, own: theirs) in Acting {
     let h = replica.cluster.hosts[node]
     replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)
@@ -49,7 +53,7 @@ part of Controller {
     abortTransition("a satellite has reported its state")
   }
 
-  /// The satellite's operations in flight are no longer waited for.
+  /// The transition stops waiting for the lost satellite's operations in flight (`index.flying`).
   on RemoteLost(node) in Acting {
     when node in keys(replica.cluster.hosts) else "the satellite was removed from the CIB"
     let h = replica.cluster.hosts[node]
@@ -61,6 +65,7 @@ part of Controller {
     abortTransition("a satellite was lost")
   }
 
+  /// Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
   on RemotesSeen(nodes) in Acting {
     seen := seen + { n: ring.seq for n in nodes }
     asOf := asOf + { n: ring.seq for n in nodes }
@@ -76,6 +81,7 @@ part of Controller {
     afterEvent()
   }
 
+  /// Resumes transitions. `without` lists the satellites that are still in their grace period, and actions that depend on them wait.
   on Proceed(without) in Acting {
     when awaitingSatellites or without != inGracePeriod else "transitions are not suspended"
     if without != inGracePeriod {

@@ -2,6 +2,10 @@
 ///
 /// A membership change suspends the controller. Once the configuration is synchronised, each member multicasts a `StateReport`. When
 /// the last report is delivered, every member builds the same status section from the reports, and begins to act.
+///
+/// `cluster/controller` declares the state, and `MemberStatus` in `cluster/messages` describes the fields of a report. The *replica* is
+/// this member's copy of the CIB with status, and `cluster.hosts` maps each node id to its index `h` in that CIB. A *satellite* is a node
+/// outside the ring, comparable to a Pacemaker Remote node.
 
 use totem/types: Regular, Transitional
 use votequorum/messages: QuorumChanged
@@ -31,8 +35,8 @@ part of Controller {
     cancel startupTimeout
   }
 
-  /// Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
-  /// `SatellitesSupported`.
+  /// Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
+  /// has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
   on Synchronized(cluster, changed) {
     doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
     configure(cluster, changed)
@@ -41,7 +45,8 @@ part of Controller {
 
   on SatellitesSupported { sendStatusReport() }
 
-  /// Multicasts this node's status report for the new ring.
+  /// Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
+  /// absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
   routine sendStatusReport() {
     when members != {} else "the ring has ended"
     let cluster = replica.cluster
@@ -75,8 +80,9 @@ part of Controller {
     emit Announce(msg: StateReport(ring, report: mine))
   }
 
-  /// Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
-  /// only configured resources, with their current parameters.
+  /// `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
+  /// probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
+  /// configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
   routine probeInherited() {
     for job, changed in inherited {
       if changed or not isConfigured(job, replica.cluster.cib) {
@@ -138,7 +144,8 @@ part of Controller {
       seen: {}
     }
 
-  /// Writes the ring's quorum to the replica, and aborts the transition.
+  /// Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
+  /// no-quorum-policy=fence requires before it takes effect.
   routine updateQuorum() {
     replica.cluster.cib.quorate := quorum()
     if quorum() { replica.cluster.cib.panics := true }

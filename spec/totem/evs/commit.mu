@@ -1,17 +1,21 @@
 /// The Commit phase of `Evs`. The commit token travels twice around the agreed members. The first rotation collects the state of each
 /// member's old ring, and the second distributes it and starts Recovery.
+///
+/// `saved` holds the token that this node forwarded last, for retransmission: `Forming` is a commit token, and `Ringing` a regular one.
+/// A token's `hop` is corosync's `token_seq`, and its `moreOld` is `retrans_flg`.
 
 use totem/types: Ring
 use totem/evs/messages: Entry, Token, CommitToken
 
 part of Evs {
+  /// The representative creates the commit token. As in corosync, the ring sequence number rises by four.
   routine startCommit() {
     let next = Ring(rep: self, seq: highestRingSeq + 4)
     enterCommit(CommitToken(ring: next, hop: 0, moreOld: false, members: toList(candidates()), entries: [], index: 0))
   }
 
-  /// Saves the old ring's id if it is not saved yet, adds this node's entry, adopts and stores the new ring id, and forwards the
-  /// token.
+  /// Saves the old ring's id if it is not saved yet, adds this node's entry, adopts the new ring id, writes its sequence number to
+  /// disk (`stored`), and forwards the token. An entry's `received` means that the member lacks no message of its old ring.
   routine enterCommit(c: CommitToken) {
     if not oldSaved {
       oldRing := ring
@@ -53,8 +57,8 @@ part of Evs {
   }
 
   /// The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
-  /// representatives may choose the same number, but a node commits only to a number above its ring's, and a token is full only after
-  /// all its members have committed to it. A full token with this number therefore belongs to this ring.
+  /// representatives may choose the same number, but a node commits only to a number above its ring's, and a token has all its entries
+  /// only after all its members have committed to it. Such a token with this number therefore belongs to this ring.
   on CommitToken as c in Commit {
     when c.ring.seq == ring.seq else "it belongs to another ring"
     when c.index == size(c.members) and size(c.entries) == size(c.members) else "the commit token lacks entries"

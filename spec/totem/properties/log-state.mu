@@ -10,8 +10,10 @@ const mostNodes: int = 384
 /// The state of one node, as reconstructed from its log.
 type LoggedNode as "Logged" = {
   inPhase as "place": LogPhase,
-  // The phase in which the current join arrived. One join may produce two or three lines.
+  // In Gather this is the previous phase, and otherwise the current one. One join message may log two or three changes of phase,
+  // so a Commit that sets `mustGather` leaves `base` at the phase in which the join arrived.
   base: LogPhase,
+  // The cause that the node logged when it last entered Gather.
   cause: Cause?,
   // The node entered Commit from Commit or Recovery, so it must enter Gather next.
   mustGather as "hurried": bool,
@@ -26,16 +28,19 @@ type LoggedNode as "Logged" = {
   members: set<Node>?,
   // The node has entered OPERATIONAL, but has not logged the ring id yet.
   awaitsRingId as "due": bool,
-  // The logged commit token. `complete` means that the log has included every line since Recovery began.
+  // The log has included every line since Recovery began, so the next three fields describe the commit token so far.
   complete: bool,
+  // The transitional members, all members in the order of the commit token, and the old ring of each member.
   transitional: list<Node>,
   positions: list<Node>,
   olds: map<Node, Ring>,
-  // The membership being synchronised, the last one completed, and the logged difference between them. corosync 3.0 does not log the
-  // first, so the members of its rings are unknown.
+  // `view` is the membership that the services are synchronising with, and `synced` the last one that they completed. corosync 3.0 does
+  // not log `view`, so the members of a ring are unknown in its logs.
   view: set<Node>?,
   synced: set<Node>?,
+  // The synchronisation with `view` has completed.
   done: bool,
+  // The nodes that the log lists as having joined and left between `synced` and `view`.
   came: set<Node>,
   went: set<Node>,
   // The leave messages logged since the last installation, the nodes that left with the last ring, and those whose failure the log has
@@ -43,6 +48,7 @@ type LoggedNode as "Logged" = {
   leaves: set<Node>?,
   left: set<Node>?,
   unreported as "owed": set<Node>?,
+  // The last quorum state logged.
   quorate: bool?
 }
 
@@ -54,10 +60,11 @@ type LoggedRing as "Met" = {
   // For each node that installed the ring: its previous ring and its transitional membership.
   from: map<Node, Ring>,
   moved: map<Node, set<Node>>,
+  // Whether each node was quorate in its first quorum decision on this ring.
   verdicts: map<Node, bool>
 }
 
-/// Returns the state for a log that starts in the middle of a run.
+/// Returns the state for a log that starts in the middle of a run. `seq` is the highest ring sequence number known, or -1.
 fn unknown(seq: int): LoggedNode =
   LoggedNode(
     inPhase: Unsure,
@@ -88,7 +95,8 @@ fn unknown(seq: int): LoggedNode =
 
 /// Tests whether this cause for entering Gather is possible in the node's phase (see `totem/evs/gather`). A join that arrives in
 /// Commit or Recovery is processed first, which may log a Gather or Commit of its own, and then interrupts the membership change.
-/// After token loss a node first checks its interface, which may also be logged.
+/// After token loss a node first checks its interface, which may also be logged. corosync handles a join in Recovery as a
+/// token loss first, so `JoinInRecovery` always follows `TokenLostInRecovery`.
 fn isPossibleCause(cause: Cause, n: LoggedNode): bool = match cause {
   InterfaceUp => true
   MergeDuringJoin => not n.mustGather
@@ -117,4 +125,5 @@ fn mayBe(n: LoggedNode, place: LogPhase): bool = n.inPhase == place or n.inPhase
 
 /// Tests whether `a` is known and differs from `b`.
 fn differsFrom(a: set<Node>?, b: set<Node>): bool = a != None and a != Some(b)
+/// Tests whether a list of members stays in ascending order when `next` is appended.
 fn ascends(ring: list<Node>, next: Node): bool = forall m in ring: m < next
