@@ -11,6 +11,7 @@
 ///   delivered, and acts as a fencing token: a satellite accepts only increasing epochs.
 /// - A `NumberedMessage` is a message from a satellite, and an *incarnation* is one run of a satellite's daemon.
 /// - The *replay buffer*, or log, holds a bounded number of recent events. It is replayed to a satellite that changes its parent.
+/// - A parent's *report* is its `SyncSummary`. A satellite is *absent* while it is assigned to no parent.
 ///
 /// A normal run:
 ///
@@ -38,7 +39,8 @@
 /// - The log and the number of claims in progress are bounded (`bounded`).
 /// - Liveness: a satellite that loses its parent gets another (`adopted`, in `SatellitesAdopted`).
 ///
-/// There may be thousands of satellites. Only a new ring, a reload, a command and the timer `retryTimer` iterate over all of them.
+/// There may be thousands of satellites. Only a new ring, a change of quorum, a reload, a command and the timers `retryTimer` and
+/// `grace` iterate over all of them.
 ///
 /// This file has the state, and dispatches the parents' messages. The other handlers are in these parts, in satellite/parent/:
 ///
@@ -60,7 +62,8 @@ machine Parent {
   config {
     /// The satellites, each with its preferred parents, the most preferred first.
     satellites: map<Node, list<Node>>
-    /// The parents and their capacities. Reports of other members are not waited for. If empty, every member is a parent without limit.
+    /// The parents and their capacities. The state exchange does not wait for members that are not listed. If the map is empty, every
+    /// member is a parent of unlimited capacity.
     parents: map<Node, int> = {}
     /// The limit on satellites that this parent has claimed and not yet bound.
     window: int = 128
@@ -83,7 +86,8 @@ machine Parent {
     ring: Ring = Ring(rep: self, seq: 0)
     /// Its members. They never include satellites.
     members: set<Node> = {}
-    /// The index of the current `SequenceNumber`. It counts the parents' messages and the events for the log.
+    /// The index of the current `SequenceNumber`. It counts the parents' messages and the events for the log. On a new ring it is
+    /// negative until the first state exchange ends.
     index: int = 0
     /// The `part` of the current `SequenceNumber`: the lowest id in `transitionalSet`, from a transitional configuration until the next
     /// state exchange ends.
@@ -92,12 +96,13 @@ machine Parent {
     transitionalSet as "alike": set<Node> = {}
     /// True between a transitional configuration and the next ring.
     inTransitional as "ending": bool = false
-    /// The message now being delivered is not delivered by all members.
+    /// The message now being delivered is a fragmented one that was begun on an earlier ring. Members that lack its beginning do not
+    /// deliver it.
     straggling: bool = false
     /// An offset added to the ring's sequence number in each `SequenceNumber`. Ring ids restart if the members lose their stored state,
     /// but satellites accept only increasing epochs (see `raiseRingOffset`).
     ringOffset as "lead": int = 0
-    /// The local votequorum's verdict. Decisions use `quorum()` instead.
+    /// The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
     quorate: bool = false
     /// Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began.
     round: int = 0
@@ -132,7 +137,7 @@ machine Parent {
     sessions: map<Node, Session> = {}
     /// Those of them that are up to date, and receive each new log entry.
     open: set<Node> = {}
-    /// Those of them that sent `OutboxReport`, and so understand `Relayed`.
+    /// The satellites in `sessions` that sent `OutboxReport`, and so understand `Relayed`.
     acceptsIds as "stamping": set<Node> = {}
     /// Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
     /// does not leave them without a parent.
@@ -176,7 +181,8 @@ machine Parent {
     pending: set<Node> = {}
     /// The absent satellite that was retried last. Only the parent with the lowest id drives retries, and uses this and the next two.
     cursor: Node? = None
-    /// The number of passes over all absent satellites, modulo 4.
+    /// The number of passes over all absent satellites, modulo 4. If many are absent, only in every fourth pass may all parents try
+    /// each.
     sweep: int = 0
     /// The number of absent satellites that have returned since the last retry.
     returnedCount as "found": int = 0
@@ -193,7 +199,8 @@ machine Parent {
   fn here(): SequenceNumber = SequenceNumber(ring: leading(), index: index, part: part)
   /// The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
   fn leading(): Ring = if ringOffset == 0 then ring else ring with { seq: ring.seq + ringOffset }
-  /// Whether counting the current delivery would make this parent's index differ from those of other members.
+  /// Whether counting the current delivery would make this parent's index differ from those of other members. A negative index may
+  /// differ, because the state exchange resets it.
   fn uneven(): bool = straggling and index >= 0
   /// The sequence number of the newest log entry.
   fn latest(): SequenceNumber = if size(replayBuffer) == 0 then at else replayBuffer[size(replayBuffer) - 1].sequence

@@ -80,7 +80,7 @@ message Watermark as "Mark"(sequence as "place": SequenceNumber)
 message Release
 /// To the parent: a message to multicast.
 message Upstream as "Up"(numbered as "saying": NumberedMessage)
-/// To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
+/// To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
 message OutboxReport as "Owes"(outbox as "debt": OutboxState)
 /// To the parent: the satellite is shutting down.
 message Leaving
@@ -125,7 +125,8 @@ signal Linked(satellite: Node)
 signal Unlinked(satellite: Node)
 /// A ring member has this satellite's node id, so the satellite is not adopted.
 signal SatelliteIdTaken(satellite: Node)
-/// This member uses an earlier protocol between parents, and is made to release its satellites.
+/// The ring member `node` uses an earlier protocol between parents. It is told that there is no quorum, so that it releases its
+/// satellites.
 signal OlderParent(node: Node)
 
 /// From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
@@ -147,7 +148,8 @@ fn precedes(one: SequenceNumber, other: SequenceNumber): bool =
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
 
-/// Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
+/// Removes the size of the whole message from a fragment, as the ring does on delivery. Parents and satellites of all versions can
+/// read the result.
 fn asDelivered(payload: Payload): Payload = match payload {
   GroupFragmentOf(_, group, pid, position, body, bytes) => GroupFragment(group, pid, position, body, bytes)
   _ => payload
@@ -280,7 +282,7 @@ machine Satellite {
 
   on Multicast(payload) {
     match payload {
-      // These concern this node alone.
+      // A shutdown or reload that is requested on a satellite concerns only that satellite, so it is delivered locally.
       ShutdownNode => emit Deliver(payload, from: self)
       ReloadConfig => emit Deliver(payload, from: self)
       KillNode(_, _) => ignore "a satellite may not kill other nodes"

@@ -1,5 +1,9 @@
 /// The voluntary end of ownership: revoke, release and shutdown. The owner renews its lease until its site reports that the resources
 /// have stopped. After a release or a shutdown the other sites elect a new owner; after a revoke they do not.
+///
+/// `Ticket` runs either boothd's protocol or the stricter one of `--registry`; a member that runs the latter is called a registry.
+/// Predicates such as `handsOverOnShutdown` and `revokesByMajority` are true only for a registry (ticket/registry-rules). The
+/// variables and timers are declared in ticket/ticket.
 
 use ticket/messages: Result, Command, Progress, VoteFor, Revoke, Forward, Forwarded, RevokeTicket, ReleaseTicket,
   Answered, Declined, RevokeCompleted, HandedOver, ShutDown, MayExit, DrainTicket, SiteUnavailable, Delegate
@@ -59,6 +63,8 @@ part of Ticket {
     writeGrant(false)
   }
 
+  /// A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
+  /// resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
   on RevokeTicket {
     match leader {
       _ where isSilent() => emit Declined(obstacle: NoQuorum)
@@ -86,6 +92,8 @@ part of Ticket {
     }
   }
 
+  /// A release needs another site that would take the ticket (`takers`). Without `assisted`, the stack has no `Candidacy` to make
+  /// offers, so the owner may always release.
   fn mayRelease(): bool = phase == Leader and (releasing or takers != {} or not config.assisted)
 
   routine forwardToOwner(command: Command, owner: Node) {
@@ -109,7 +117,8 @@ part of Ticket {
     send Forwarded(command, progress: progress) to peer
   }
 
-  /// boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
+  /// A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
+  /// member, which its cluster restarts on another node.
   on ShutDown {
     leaving := true
     if handsOverOnShutdown() and not config.floating and leader == Some(self) {
@@ -162,7 +171,8 @@ part of Ticket {
     revoking := false
   }
 
-  /// Allows the process to exit. It may still wait for another ticket: meanwhile this member votes, but stands in no election.
+  /// Allows the process to exit. The process may still wait for the handover of another ticket. Meanwhile this member is `retired`: it
+  /// votes, but stands in no election.
   routine exit() {
     when leaving else "no shutdown waits"
     leaving := false

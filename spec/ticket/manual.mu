@@ -1,9 +1,9 @@
 /// A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
-/// revoked. The messages are those of `Ticket`, without the votes.
+/// revoked. The messages are those of `Ticket`, without the votes. A member is a site or an arbitrator.
 ///
-/// In a normal run, an operator grants the ticket (`GrantTicket`), `Candidacy` finds no obstacle, and the site writes the grant to its
-/// CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop, and sends
-/// `Revoke`.
+/// In a normal run, an operator grants the ticket (`GrantTicket`), the machine `Candidacy` finds the site eligible, and the site writes
+/// the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
+/// and sends `Revoke`.
 ///
 /// Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
 /// machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
@@ -22,10 +22,12 @@ machine ManualTicket {
     renewalFreq: duration = 60s
     timeout: duration = 5s
     retries: int = 10
-    /// Whether a cluster answers with `SiteReported`.
+    /// Whether the site's cluster reports the stop of the ticket's resources (`SiteReported`). If not, a revoke completes at once.
     reports: bool = false
+    /// Whether the member runs as a resource of its site's cluster. It then discards the stored owners at start, and learns from
+    /// `Resume` whether its site has the grant.
     floating: bool = false
-    /// For reports about traces.
+    /// The address of each member, for reports about traces. The protocol does not use it.
     addresses: map<Node, text> = {}
   }
   require self in config.sites + config.arbitrators else "this node is neither a site nor an arbitrator"
@@ -43,6 +45,7 @@ machine ManualTicket {
     retry: int = 0
     /// A grant waits for `EligibilityChecked`.
     consulting: bool = false
+    /// Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
     principal: bool = true
   }
   timer retryTimeout as "again" = config.timeout
@@ -64,6 +67,7 @@ machine ManualTicket {
     send AskStatus to others()
     if owners - { self } != {} { arm silence }
   }
+  /// The ticket was already granted in the site's CIB when the member started.
   on GrantFound(term: theirs) {
     when not granted() else "it knows"
     term := max(term, theirs)
@@ -200,7 +204,8 @@ machine ManualTicket {
     }
   }
 
-  /// Like boothd, an owner whose handler fails gives the ticket up.
+  /// Like boothd, an owner whose before-acquire-handler fails gives the ticket up. It does so whenever the site is no longer
+  /// `willing`.
   on CandidacyChanged(willing, principal: actsForSite) {
     let changed = actsForSite != principal
     principal := actsForSite

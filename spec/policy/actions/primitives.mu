@@ -1,6 +1,9 @@
 /// Schedules the actions that take a primitive from its current node and role to its assigned node and next role: demote, stop,
 /// start, promote, or a live migration. This implements allow-migrate, and the values stop_start and stop_unexpected of
 /// multiple-active.
+///
+/// Roles compare as `unknown` < `stopped` < `started` < `unpromoted` < `promoted`. A resource's `migration` is a partial migration:
+/// migrate_to has succeeded, and migrate_from has not finished. The last argument of `ensureAction` is `optional`.
 
 use policy/actions/actions: ensureAction, setReason, orderTasks, taskKey, findActions
 use policy/actions/recurring: scheduleMonitors
@@ -69,6 +72,7 @@ fn schedulePrimitive(inout work: SchedulerState, r: int) {
       restarts := restarts or not work.actions[made.action].optional
     }
   }
+  // A failure that needs no stop, as with on-fail=demote, is recovered by promoting the resource again.
   let promotesAgain = not moves and resource.failed and not resource.stopIfFailed and resource.nextRole == promoted
   scheduleRestart(work, r, restarts, promotesAgain, spared)
   work := scheduleRoleChange(work, r)
@@ -96,8 +100,9 @@ fn mayMigrate(work: SchedulerState, r: int, from: int): bool {
       }
 }
 
-/// Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
-/// orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
+/// Schedules a restart: down to Stopped and, unless the next role is lower or the resource is blocked, back to the current role. Its
+/// actions are optional unless `required`, so that orderings can require them later. With `promotes`, the promotion is required even
+/// if the rest is optional. Nothing is demoted or stopped on the node `spared`, and a start or promotion there is a pseudo-action.
 fn scheduleRestart(inout work: SchedulerState, r: int, required: bool, promotes: bool, spared: int?) {
   let resource = work.resources[r]
   if resource.role == promoted { scheduleDemote(work, r, not required, spared) }

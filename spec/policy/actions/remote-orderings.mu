@@ -25,7 +25,8 @@ fn connectionStateOf(work: SchedulerState, r: int, h: int): ConnectionState {
   if resource.nextRole == stopped or resource.assignedNode == None {
     if onUncleanNode { return Unrecoverable }
     if not resource.failed { return StopsCleanly }
-    // With a reconnect_interval, the state of a fenced node is unknown until the next connection attempt.
+    // With a reconnect_interval, the state of a fenced node is unknown until the next connection attempt. `MustStart` makes its
+    // actions wait for that attempt, where `Unrecoverable` would fence the node again.
     let awaitsReconnect = resource.nextRole == stopped and resource.reconnectInterval > 0 and work.nodes[h].fenced
     return if awaitsReconnect and not work.nodes[h].shutdown then MustStart else Unrecoverable
   }
@@ -62,7 +63,8 @@ fn orderRemoteActions(inout work: SchedulerState) {
   }
 }
 
-/// Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
+/// Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from node_in_maintenance in
+/// its `node_state`.
 fn scheduleMaintenanceUpdate(inout work: SchedulerState) {
   if no node in work.nodes: node.kind != ClusterMember and node.maintenance != node.recordedMaintenance {
     return
@@ -106,7 +108,7 @@ fn orderBeforeStop(work: SchedulerState, a: int, connection: int, orderFlags: se
 fn orderOnRemoteNode(given: SchedulerState, a: int, h: int, connection: int): SchedulerState {
   let action = given.actions[a]
   let state = connectionStateOf(given, connection, h)
-  let ends = given.resources[connection].nextRole == stopped
+  let stops = given.resources[connection].nextRole == stopped
   if action.key.interval > 0 { return orderAfterStart(given, connection, a, { FirstImpliesThen }) }
   return match action.task {
     Start => orderAfterStart(given, connection, a, if state == Unrecoverable then { FirstImpliesThen } else {})
@@ -115,7 +117,7 @@ fn orderOnRemoteNode(given: SchedulerState, a: int, h: int, connection: int): Sc
     _ =>
       if action.task == Stop or action.task == MigrateTo or action.task == MigrateFrom
         then if state == Unrecoverable then markUnclean(given, h, UnrecoverableWhileActive)
-        else if state == StaysUp or ends then orderBeforeStop(given, a, connection, { ThenImpliesFirst })
+        else if state == StaysUp or stops then orderBeforeStop(given, a, connection, { ThenImpliesFirst })
         else orderAfterStart(given, connection, a, {})
       else orderOtherAction(given, a, h, connection, state)
   }

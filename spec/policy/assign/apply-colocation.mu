@@ -1,6 +1,9 @@
 /// Applies a colocation to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
 /// an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
 /// Resources" in Pacemaker Explained, with roles and `interleave`.
+///
+/// A resource is `assigned` once its placement is decided, even if it got no node. The role of a bundle's container is that of the
+/// instance inside it (`roleHolder`).
 
 use policy/constraints/colocations: sameAttribute
 use policy/assign/assignment: anyBlocked, compatibleInstance, instanceAt, assignTo
@@ -14,7 +17,8 @@ use policy/state: ResolvedColocation, SchedulerState, available, nextRoleOf, ass
 /// `delta` is the change in the dependent's promotion priority.
 type ColocationResult as "Applied" = { work: SchedulerState, delta: int }
 
-/// Applies a colocation according to the variant of the dependent. A colocated group is represented by its first member.
+/// Applies a colocation according to the variant of the dependent. A group is represented by its first member. The colocation has no
+/// effect if either side is a group with collocated=false.
 fn applyColocation(given: SchedulerState, dependent: int, primary: int, c: ResolvedColocation): ColocationResult {
   let resource = given.resources[dependent]
   if resource.variant != Group { return applyWithPrimary(given, dependent, primary, c) }
@@ -190,7 +194,9 @@ fn interleaves(work: SchedulerState, c: ResolvedColocation): bool =
     and interleaved(work, c.dependent)
     and cloneNodeMax(work, c.dependent) == cloneNodeMax(work, c.primary)
 
-/// Updates the scores of an unassigned dependent from the instances that will have the primary's role.
+/// Updates the scores of an unassigned dependent from the instances that will have the primary's role. A score below INFINITY is added
+/// on the nodes that match theirs. INFINITY adds each instance's own score on its node and bans the other nodes, unless both roles are
+/// Promoted: that restricts only the promotion (see `applyRoleToPriority`).
 fn applyRoleToNodeScores(given: SchedulerState, r: int, clone: int, c: ResolvedColocation): SchedulerState {
   let instances = [
     i

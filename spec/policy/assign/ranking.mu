@@ -1,5 +1,6 @@
-/// The sort orders for assignment: of clone instances, which decides those that keep their nodes or are promoted, and of
-/// top-level resources under a non-default placement-strategy (the order of resource assignment in Pacemaker Explained).
+/// Sorts resources for assignment. The order of clone instances decides which of them keep their nodes or are promoted. Top-level
+/// resources are sorted here only under a non-default placement-strategy (the order of resource assignment in Pacemaker Explained).
+/// A lower sort key comes first, so scores and priorities are negated.
 
 use policy/constraints/colocations: PropagationMode, anyNodeAllowed, withThisColocations, influences, propagatedScores,
   thisWithColocations
@@ -43,7 +44,8 @@ fn instanceSortKey(work: SchedulerState, i: int): list<int> = match allowedCurre
     ]
 }
 
-/// The score that the colocations of `r`, in both directions, give to node `h`.
+/// The score that the colocations of `r` give to node `h`: both those in which it is the dependent (`thisWithColocations`) and those
+/// in which it is the primary (`withThisColocations`).
 fn colocationScoreOn(work: SchedulerState, r: int, h: int): int {
   if thisWithColocations(work, r) == [] and withThisColocations(work, r) == [] { return 0 }
   var scores: list<int?> = [if other == h then Some(0) else None for other in indices(work.nodes)]
@@ -68,8 +70,8 @@ fn sortedResources(given: SchedulerState): list<int> {
   return [r for r in given.top by -given.resources[r].priority, resourceSortKey(given, r, nodes)]
 }
 
-/// A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. The scores include those of
-/// the resource's primaries.
+/// A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. An inactive resource counts as
+/// having -INFINITY on its current node. The scores include those of the resource's primaries.
 fn resourceSortKey(work: SchedulerState, r: int, nodes: list<int>): list<int> {
   // A group is represented by its last member, which depends on all the others.
   let representative = if work.resources[r].variant == Group then last(work.resources[r].members) ?? r else r

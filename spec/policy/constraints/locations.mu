@@ -1,5 +1,8 @@
 /// Turns location constraints and stickiness into node scores. This implements "Deciding Which Nodes a Resource Can Run On" in
 /// Pacemaker Explained, with location rules, resource-discovery and resource-stickiness.
+///
+/// Scores are lists indexed by node. A location has None for a node that it does not match. A resource has None for a node that is not
+/// among its allowed nodes; to allow a node is to give it the score 0.
 
 use policy/cib: Location
 use policy/assign/node-scores: addNodeScore
@@ -40,8 +43,8 @@ fn applyLocations(inout work: SchedulerState) {
   for l in reverse(work.locations) { applyLocation(work, l.resource, l, true) }
 }
 
-/// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
-/// members of a colocated group, which follow the first.
+/// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the members of
+/// a group after the first, which they follow, unless the group has collocated=false.
 fn applyLocation(inout work: SchedulerState, r: int, l: LocationScores, addScores: bool) {
   work := applyToResource(work, r, l, addScores)
   let resource = work.resources[r]
@@ -59,8 +62,9 @@ fn applyLocation(inout work: SchedulerState, r: int, l: LocationScores, addScore
   ) { applyLocation(work, resource.members[i], l, addScores and (i == 0 or not chained)) }
 }
 
-/// Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
-/// earlier one copies its result, unless that involved a logged score change.
+/// Applies a location to the instances of a clone. As an optimisation for large clones, an instance copies the result of an earlier
+/// one (`template`) that was in the same state. A result that added to `scoreChanges`, the log that explains scores, is not copied,
+/// because each instance needs its own entries there.
 fn applyToInstances(given: SchedulerState, members: list<int>, l: LocationScores, addScores: bool): SchedulerState {
   var work = given
   var template: int? = None
@@ -104,7 +108,8 @@ fn applyToBundle(inout work: SchedulerState, bundle: int, l: LocationScores) {
   }
 }
 
-/// Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
+/// Applies a location to one resource, if its role is the resource's next role or `unknown`, which matches any. It allows the nodes,
+/// adds the scores and sets the discovery mode.
 fn applyToResource(given: SchedulerState, r: int, l: LocationScores, addScores: bool): SchedulerState {
   if l.role != unknown and l.role != given.resources[r].nextRole { return given }
   var work = given

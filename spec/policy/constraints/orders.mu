@@ -1,5 +1,7 @@
 /// Turns ordering constraints into orderings with `OrderingFlag`s. This implements "Specifying the Order in which Resources
 /// Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
+///
+/// `next` stands for Pacemaker's "then". An ordering with no flags is not added.
 
 use policy/actions/actions: findNodeAction, addOrdering, orderTasks, taskKey, appendAction
 use policy/cib: SetOrder, Order
@@ -26,7 +28,7 @@ fn unpackOrder(given: SchedulerState, o: Order): SchedulerState {
   let first = taskOf(o.firstTask)
   let next = taskOf(o.nextTask)
   let minRunnable = cloneMinOf(given, o)
-  let up =
+  let forward =
     if minRunnable == 0 then orderTasks(given, o.first, first, o.next, next, forwardFlags(o))
     else orderAfterMinRunnable(
       given,
@@ -36,15 +38,16 @@ fn unpackOrder(given: SchedulerState, o: Order): SchedulerState {
       ByKey(o.next, taskKey(next)),
       forwardFlags(o)
     )
-  return orderTasks(up, o.next, inverse(next), o.first, inverse(first), inverseFlags(o))
+  return orderTasks(forward, o.next, inverse(next), o.first, inverse(first), inverseFlags(o))
 }
 
-/// Adds the ordering between two members of adjacent resource sets, and its inverse.
+/// Adds the ordering between two members of adjacent resource sets, and its inverse. At least one of the sets has require-all=false;
+/// other sets arrive as plain `Order`s.
 fn unpackSetOrder(given: SchedulerState, among: SetOrder): SchedulerState {
   let o = among.order
   let first = taskOf(o.firstTask)
   let next = taskOf(o.nextTask)
-  let up = orderSetMember(
+  let forward = orderSetMember(
     given,
     among.firstSet,
     among.neighbours,
@@ -54,7 +57,7 @@ fn unpackSetOrder(given: SchedulerState, among: SetOrder): SchedulerState {
     forwardFlags(o)
   )
   return orderSetMember(
-    up,
+    forward,
     among.nextSet,
     among.neighbours,
     o.next,
@@ -64,8 +67,9 @@ fn unpackSetOrder(given: SchedulerState, among: SetOrder): SchedulerState {
   )
 }
 
-/// Adds one direction of an ordering between sets. `name` is the ID of a set with require-all=false, of which one member
-/// suffices. That applies only to start and promote, not to stop and demote.
+/// Adds one direction of an ordering between sets. `name` is the ID of the set of `r` if that has require-all=false, so that one
+/// member suffices. That applies only to start and promote. Otherwise the pair is ordered only if it is `neighbours`: a sequential set
+/// takes part only with its member nearest to the other set, and any other set with all its members.
 fn orderSetMember(
   work: SchedulerState,
   name: text?,

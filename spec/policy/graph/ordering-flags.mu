@@ -1,5 +1,9 @@
 /// Applies the `OrderingFlag`s of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
 /// This gives ordering constraints their effect (`kind` and `symmetrical`), and implements the clone option `interleave`.
+///
+/// `first` and `next` are Pacemaker's "first" and "then", and `flags` always belongs to `first`. `makeRequired`, `blockBy` and
+/// `makeUnmigratable` take the action to change, and then the action that is the reason. `OrderingFlag` in state.mu describes each
+/// flag.
 
 use policy/actions/actions: latestAction, taskKey, findActions, relate
 use policy/graph/action-updates: makeUnrunnable, makeUnmigratable, blockBy, makeRequired
@@ -86,7 +90,8 @@ fn propagateFlag(
   }
 }
 
-/// Applies one flag to an action that belongs to no resource.
+/// Applies one flag if the action that it would change belongs to no resource. For `ThenImpliesFirst`, a required `first` becomes
+/// unrunnable.
 fn applyToNodeAction(
   given: SchedulerState,
   first: int,
@@ -162,7 +167,8 @@ fn interleaves(work: SchedulerState, first: int, next: int): bool {
 fn hasInstances(work: SchedulerState, r: int): bool =
   work.resources[r].variant == Clone or work.resources[r].variant == Bundle
 
-/// Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
+/// Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node. After a stop
+/// or demote, instances are paired by their current nodes (`useCurrent`), and otherwise by their assigned nodes.
 fn applyInterleaved(inout work: SchedulerState, first: int, next: int, node: int?, orderFlag: OrderingFlag) {
   let r = work.actions[first].resource ?? 0
   let action = work.actions[first]
@@ -261,10 +267,12 @@ fn roleAt(work: SchedulerState, a: int): int = match work.actions[a].resource {
   None => unknown
 }
 
-/// Makes `first` unmigratable if `next` is.
+/// Makes `first` unmigratable if `next` is unmigratable.
 fn propagateUnmigratable(work: SchedulerState, first: int, next: int): SchedulerState =
   if work.actions[next].migratable then work else makeUnmigratable(work, first, next)
 
+/// Applies `ThenImpliesFirst` if `next` is required. `first` becomes required only if its effective flags already say so, and
+/// unmigratable if `next` is unmigratable.
 fn applyThenImpliesFirst(given: SchedulerState, first: int, next: int, flags: ActionFlags): SchedulerState {
   let b = given.actions[next]
   if b.optional { return given }
@@ -317,6 +325,7 @@ fn applyAsymmetric(given: SchedulerState, first: int, next: int): SchedulerState
   return if done then given else blockBy(makeRequired(given, next, first), next, first)
 }
 
+/// The list that has only this node, or None if there is no node.
 fn oneOf(node: int?): list<int>? = match node {
   Some(h) => Some([h])
   None => None

@@ -1,6 +1,9 @@
 /// Propagates action flags along the ordering relations (`ActionRelation`s) to a fixed point. This is Pacemaker's update of actions
 /// for orderings, by which a mandatory ordering restarts or blocks its dependents. graph/ordering-flags.mu has the rule for each
 /// flag.
+///
+/// A collective is a group, clone or bundle. The effective flags of its pseudo-actions are computed from the actions of its members
+/// (graph/collective-flags.mu), and may differ from the flags stored in the pseudo-action.
 
 use policy/actions/actions: hasAncestor, latestAction, taskKey, findActions, relate
 use policy/graph/ordering-flags: applyOrderingFlags
@@ -13,7 +16,8 @@ use policy/state: Action, OrderingFlag, Task, SchedulerState, assignedNodeOf
 fn propagateActionFlags(inout work: SchedulerState) {
   for a in reverse(indices(work.actions)) { work := blockDependents(work, a) }
   work.changedActions := []
-  // The worklist is a stack, so a change is followed depth first.
+  // The worklist is a stack of height `left`, so a change is followed depth first. `waiting` marks the actions that are due for a
+  // visit.
   var stack = indices(work.actions)
   var left = size(stack)
   var waiting = [true for a in stack]
@@ -42,7 +46,8 @@ fn propagateActionFlags(inout work: SchedulerState) {
 
 fn updateAction(given: SchedulerState, next: int): SchedulerState = applyPredecessors(given, next, {}).work
 
-/// `stable` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isStable` last held.
+/// `stable` is a cache. For an optional pseudo-action of a clone, it holds a snapshot of all actions from when `isStable` last held.
+/// That result remains valid while the actions equal the snapshot.
 type UpdateResult as "Swept" = { work: SchedulerState, stable as "calm": map<int, list<Action>> }
 
 /// Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
@@ -89,11 +94,11 @@ fn clonePseudoActionOf(work: SchedulerState, t: int): int? {
     and isOfInstance(work, relation.next, relation.first) {
     return Some(relation.first)
   }
-  let closes =
+  let fromInstance =
     ThenGraphed in relation.flags
       and relation.flags subset fromInstanceFlags
       and isOfInstance(work, relation.first, relation.next)
-  return if closes then Some(relation.next) else None
+  return if fromInstance then Some(relation.next) else None
 }
 
 fn isOfInstance(work: SchedulerState, a: int, pseudoAction: int): bool {
@@ -120,12 +125,13 @@ fn isStable(work: SchedulerState, pseudoAction: int): bool {
   return not becomesRequired and exists i in members: canDo(work, i, task)
 }
 
+/// Whether the newest action of `r` with this task exists and is runnable.
 fn canDo(work: SchedulerState, r: int, task: Task): bool = match latestAction(work, r, task, None) {
   Some(a) => work.actions[a].runnable
   None => false
 }
 
-/// Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `least` predecessors are.
+/// Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `minRunnable` predecessors are.
 fn updateMinRunnable(given: SchedulerState, next: int): SchedulerState {
   var work = given
   var ready = 0
@@ -203,6 +209,7 @@ fn applyRelation(inout work: SchedulerState, t: int) {
   work := applyOrderingFlags(nextSeen.work, first, relation.next, relation.flags, firstSeen.flags, nextSeen.flags)
 }
 
+/// Whether an action belongs to a primitive or to no resource, so that its effective flags are its stored flags.
 fn isPrimitive(work: SchedulerState, a: int): bool = match work.actions[a].resource {
   Some(r) => work.resources[r].variant == Primitive
   None => true

@@ -1,5 +1,7 @@
 /// Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
 /// and failure-timeout.
+///
+/// `r` is the index of a resource, and `h` that of a node.
 
 use policy/cib: Operation, OpHistoryEntry
 use policy/scores: plus
@@ -44,6 +46,7 @@ fn onFailOf(work: SchedulerState, r: int, task: text, interval: int): text {
   let configured = textValue(operationOptions(work, r, task, interval), "on-fail", "")
   let fencing = work.options.fencing
   let inherited = if task == "demote" then promotedMonitorOnFail(work.resources[r].operations) else ""
+  // An unmanaged connection gets its default, whatever is configured.
   let forced = losesConnection(work, r, task, interval) and not work.resources[r].managed
   let fallback = defaultOnFail(work, r, task, interval)
   if fallback != "" and (configured == "" and inherited == "" or configured == "restart-container" or forced) {
@@ -88,7 +91,8 @@ fn losesConnection(work: SchedulerState, r: int, task: text, interval: int): boo
   None => false
 }
 
-/// The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
+/// The on-fail that a demote inherits from the recurring monitors for the promoted role: the last value that is set and is not demote.
+/// It is "" if there is none.
 fn promotedMonitorOnFail(operations: list<Operation>): text {
   let policies = [
     textValue(o.values, "on-fail", "")
@@ -130,8 +134,8 @@ fn failureTimeoutOf(work: SchedulerState, r: int): int {
   return (ms + 500) div 1_000
 }
 
-/// Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
-/// too.
+/// Whether a resource has reached its migration-threshold on a node. Except in bundles, the failures of the resources whose container
+/// it is (`contents`) count too.
 fn reachedThreshold(work: SchedulerState, r: int, h: int): bool {
   let resource = work.resources[r]
   if resource.threshold == 0 or resource.ignoresFailures { return false }

@@ -9,13 +9,13 @@ use policy/values: Value, merged, emptyContext, utilizationOf, scoreValue, boolV
 
 fn unpackNodes(cib: Cib, options: Options): list<SchedulerNode> = [unpackNode(cib, options, n) for n in cib.nodes]
 
-/// Whether a node is a satellite: a remote node without a connection resource, which is an extension of Muster. It joins, leaves
-/// and is lost like a cluster node, but does not run fence devices.
+/// Whether a node is a satellite: a remote node without a connection resource. Satellites are Muster's extension to Pacemaker. A
+/// satellite joins, leaves and is lost like a cluster node, but does not run fence devices.
 fn isSatellite(node: NodeEntry): bool = exists block in node.permanent: "#satellite" in block.values
 
-/// A node's attributes; transient ones override permanent ones. A satellite's `#kind` is set to remote only here. Its CIB entry
-/// has another kind, so that a release without satellites fences it as a lost cluster node instead of assuming that it is
-/// stopped.
+/// A node's attributes; transient ones override permanent ones. A satellite's `#kind` is satellite in its `NodeEntry`, and becomes
+/// remote only here. A version of Muster without satellites therefore takes it for a cluster node, and fences it when it is lost
+/// instead of assuming that it is stopped.
 fn attributesOf(node: NodeEntry): map<text, Value> {
   let all = merged(node.permanent, emptyContext) + merged(node.transient, emptyContext)
   let remote = Value(text: "remote", truth: None, score: None, ms: None, number: None, thousandths: None)
@@ -64,7 +64,9 @@ fn inBundle(cib: Cib, e: ResourceEntry): bool = match e.parent {
 fn nodeKindOf(kind: text): NodeKind =
   if kind == "remote" then Remote else if kind == "container" then Guest else ClusterMember
 
-/// Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
+/// Applies a cluster node's `node_state`. `p.member` (in_ccm) and `p.online` (crmd) are the times at which the node joined the cluster
+/// and the controller group: 0 if it is not in it, and -1 if it never was. With no-quorum-policy=fence, the online nodes of an
+/// inquorate partition are unclean.
 fn unpackNodeState(cib: Cib, options: Options, fresh: SchedulerNode, p: NodeStateEntry): SchedulerNode {
   let node = fresh with {
     unclean: false,
