@@ -3,10 +3,11 @@ import { type Field, isPlain, type Shape } from './shape.ts'
 import { key, List, mapOf, rec, type SortedMap, same, type Value } from './value.ts'
 
 /*
- * The difference between two values of one shape, as JSON:
+ * The difference between two values of one shape (run-time type), as JSON. The journal of durable state and the replication of the
+ * CIB use it. A delta of a text, list or map is a sequence of runs, each of which copies old content or gives new content.
  *
  *     any value    {"=": value}
- *     int          what is added, so that indices which shift together have equal deltas
+ *     int          new minus old, so that indices which shift together have equal deltas and compress well
  *     record       {field: delta, …}
  *     text         [[start, length] | "new text", …]
  *     list, map    [[skip, count] | [skip, 1, delta] | {"=": item}, …]; `skip` counts from the end of the run before
@@ -46,7 +47,10 @@ export function withDelta(shape: Shape, before: Value, delta: unknown): Value | 
   }
 }
 
-/** Applies a delta to the JSON of a value, so that a release with other shapes can read it. Throws if the delta does not fit. */
+/**
+ * Applies a delta to the JSON of a value. It needs no shape, so a release whose types have changed can still replay an older journal.
+ * Throws if the delta does not fit.
+ */
 export function jsonWithDelta(before: Json, delta: unknown): Json {
   if (typeof delta === 'number') return Number(before) + delta
   expect(typeof delta === 'object' && delta !== null)
@@ -58,6 +62,7 @@ export function jsonWithDelta(before: Json, delta: unknown): Json {
   return asPair(made)
 }
 
+/** A delta treats a map entry as the record `{0: key, 1: value}`. This turns such a record back into the array `[key, value]`. */
 const asPair = (json: Json): Json =>
   typeof json === 'object' && json !== null && 0 in json ? Object.values(json) : json
 

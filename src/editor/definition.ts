@@ -6,20 +6,28 @@ import { type Declaration, declarationsOf, ownerOf, type Sort } from './declarat
 import { covers, type Occurrence, type Syntax } from './syntax.ts'
 import { type Types, typesOf } from './types-at.ts'
 
-/** A name under the cursor. */
+/**
+ * A name under the cursor. `around` lists the syntax nodes that enclose it, from the innermost to the file, so `around.at(-2)` is the
+ * top-level declaration.
+ */
 export interface Cursor extends Occurrence {
   readonly analysis: Analysis
   readonly source: SourceTree
 }
 
-/** The sorts of declaration that a name's context allows. With `owners`, it must belong to one of them, regardless of scope. */
+/**
+ * The sorts (kinds) of declaration that a name's context allows. An owner is the machine, model, record, case or function that contains
+ * a declaration. With `owners`, the declaration must belong to one of them, regardless of scope.
+ */
 interface NameContext {
   readonly sorts: readonly Sort[]
   readonly owners?: readonly (string | undefined)[]
 }
 
+/** Finds the declaration that the name under the cursor refers to. */
 export function definitionOf(cursor: Cursor): Declaration | undefined {
   const { source, name, around } = cursor
+  // Linking may replace a name's `text` by its serialised name or the target of an alias. `name.source` is then the name as written.
   const named = modulesFrom(cursor)
     .flatMap(declarationsOf)
     .filter(one => one.name.text === name.text || one.name.source === name.text)
@@ -77,6 +85,7 @@ function machinesIn({ items }: SourceTree['tree']): (string | undefined)[] {
   return items.filter(item => /^(machine|monitor|part)$/.test(item.kind)).map(ownerOf)
 }
 
+/** Returns the typed tree for the cursor's file. A `part of` a machine is type-checked in the module that declares the machine. */
 export function typesAround({ analysis, source, around }: Cursor): Types {
   const { modules } = analysis.program
   const item = around.at(-2)
@@ -147,9 +156,11 @@ function upperAt(cursor: Cursor): NameContext {
   const typed = typesAround(cursor).at(node.span)
   if (typed?.kind === 'record') return { sorts: ['item'] }
   if (!typed || !('type' in typed) || typed.type.kind !== 'enum') return values
+  // The phases of a machine form an enum that is named after it, with the suffix `Phase`, but their owner is the machine.
   return { sorts: ['case'], owners: [typed.type.name, typed.type.name.replace(/Phase$/, '')] }
 }
 
+/** Resolves the name after a dot. The `view…` kinds read a node's machine from a model or scenario; they are not membership views. */
 function memberAt(cursor: Cursor, node: Syntax): NameContext {
   const typed = typesAround(cursor).at(node.span)
   const item = cursor.around.at(-2)

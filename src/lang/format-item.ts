@@ -1,3 +1,8 @@
+/*
+ * Formats the declarations of a .mu file as layout documents (`Doc`). Printing a node consumes the comments before it from `trivia`,
+ * so nodes must be printed in source order. The function `stack` prints one element on each line; it is unrelated to machine stacks.
+ */
+
 import { brackets, type Doc, filled, group, indent, line, listOf, newline, stop } from './format-doc.ts'
 import { bodyDoc, exprDoc, hanging } from './format-expr.ts'
 import { changeDoc, modelPartDoc, propertyDoc, scenarioDoc } from './format-model.ts'
@@ -26,7 +31,7 @@ export function useDoc(trivia: Trivia, use: Use): Doc {
   return [use.exported ? 'export use ' : 'use ', module, ': ', filled(use.names.map(name => identDoc(trivia, name)))]
 }
 
-/** A declaration without its documentation. */
+/** Formats a top-level declaration. The caller prints its doc comment. */
 export function itemDoc(trivia: Trivia, item: Item): Doc {
   switch (item.kind) {
     case 'type': {
@@ -92,15 +97,15 @@ export function itemDoc(trivia: Trivia, item: Item): Doc {
   }
 }
 
-/** Braces around a stack; `{}` when nothing, not even a comment, stands in them. */
+/** Puts braces around the `count` elements that `stack` has printed. Gives `{}` if there is neither an element nor a comment. */
 export function closed(count: number, inner: Doc): Doc {
   const empty = count === 0 && Array.isArray(inner) && inner.every(one => one === '')
   return empty ? '{}' : ['{', indent(inner), newline, '}']
 }
 
-/** `A | B(x: int)`, or if that is too long each case on a line after its bar. */
+/** Formats the cases of an enum as `A | B(x: int)`. If that is too long, each case gets its own line, which starts with a bar. */
 function casesDoc(trivia: Trivia, { cases }: Cases): Doc {
-  // The comments on a variant precede its bar.
+  // The comments on a case precede its bar.
   const docs = cases.map(one => ({ before: trivia.before(one.name.span.start), text: caseDoc(trivia, one) }))
   // A single case without fields would be read as an alias if it had no bar.
   const first: Doc =

@@ -1,3 +1,8 @@
+/*
+ * Formats statements and blocks as layout documents (`Doc`). Printing a node consumes the comments before it from `trivia`, so nodes
+ * must be printed in source order.
+ */
+
 import { type Doc, group, indent, line, newline, stop } from './format-doc.ts'
 import { argsDoc, exprDoc, hanging, matchNewline, sourceDoc, whereDoc } from './format-expr.ts'
 import { identDoc, namesDoc, typeDoc } from './format-names.ts'
@@ -8,25 +13,26 @@ import type { Block, Place, Stmt, StmtArm, TimerRef } from './tree.ts'
 /** The column by which a one-line block must end. */
 const shortLine = 100
 
-/** A block of one simple statement may stand on one line; all others have a line for each statement. */
+/** Formats a block. A small block (`isSmall`) stays on one line if it fits; any other has a line for each statement. */
 export function blockDoc(trivia: Trivia, block: Block): Doc {
   const inner = stack(trivia, block.statements, { print: stmt => stmtDoc(trivia, stmt), end: block.span.end })
   if (block.statements.length === 0) return isEmpty(inner) ? '{}' : ['{', indent(inner), newline, '}']
   if (!isSmall(block)) return ['{', indent(inner), newline, '}']
-  return group(['{', indent(softened(inner)), line, '}'], shortLine)
+  return group(['{', indent(withOptionalBreak(inner)), line, '}'], shortLine)
 }
 
 export function isEmpty(doc: Doc): boolean {
   return doc === '' || (Array.isArray(doc) && doc.every(isEmpty))
 }
 
+/** A block is small if it has exactly one statement, and that is not an `if`, a loop or a `match`. */
 function isSmall(block: Block): boolean {
   const [first, ...more] = block.statements
   return first !== undefined && more.length === 0 && !['if', 'for', 'while', 'matchStmt'].includes(first.kind)
 }
 
-/** Makes the line break before a block's only statement optional. */
-function softened(doc: Doc): Doc {
+/** Makes the line break before a block's only statement optional, unless a comment in the block has a line of its own. */
+function withOptionalBreak(doc: Doc): Doc {
   if (!Array.isArray(doc)) return doc
   const docs = doc as readonly Doc[]
   const only = docs.filter(one => typeof one === 'object' && 'kind' in one && one.kind === 'newline').length === 1
@@ -105,12 +111,12 @@ function effectDoc(trivia: Trivia, stmt: Effect): Doc {
   }
 }
 
-/** `when condition else "reason"`, the reason on a line of its own if need be. */
+/** Formats `when` or `require` with `else "reason"`. The reason moves to the next line if it does not fit. */
 export function elseDoc(word: string, condition: Doc, reason: string): Doc {
   return group([word, condition, indent(line, 'else ', writeText(reason))])
 }
 
-/** On one line only if every branch is small and there are at most two of them. */
+/** Formats an `if` with its `else` branches. It can stay on one line only if it has at most two branches, and all are small. */
 function ifStmtDoc(trivia: Trivia, stmt: Extract<Stmt, { readonly kind: 'if' }>): Doc {
   const branches: { readonly head: Doc; readonly body: Doc; readonly small: boolean }[] = []
   let at: Stmt | Block | undefined = stmt
@@ -121,14 +127,16 @@ function ifStmtDoc(trivia: Trivia, stmt: Extract<Stmt, { readonly kind: 'if' }>)
   }
   if (at) branches.push({ head: ' else ', body: blockDoc(trivia, at as Block), small: isSmall(at as Block) })
   const together = branches.every(branch => branch.small) && branches.length <= 2
-  const docs = branches.map(({ head, body }) => [head, together ? opened(body) : broken(body)])
+  const docs = branches.map(({ head, body }) => [head, together ? ungrouped(body) : broken(body)])
   return together ? group(docs, shortLine) : docs
 }
 
-/** A small block breaks with the `if` that it belongs to, not by itself. */
-function opened(body: Doc): Doc {
+/** Removes the group around a small block, so that its lines break together with those of the whole `if`. */
+function ungrouped(body: Doc): Doc {
   return typeof body === 'object' && 'kind' in body && body.kind === 'group' ? body.of : body
 }
+
+/** Forces a small block onto several lines. */
 function broken(body: Doc): Doc {
   return typeof body === 'object' && 'kind' in body && body.kind === 'group' ? { ...body, breaks: true, most: 0 } : body
 }

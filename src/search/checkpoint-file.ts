@@ -6,7 +6,7 @@ import type { CheckpointHead } from '../explore/spread/saved.ts'
 
 /** The start of the first line, which continues with the SHA-256 of the rest of the file. */
 const magic = { whole: 'muster checkpoint 1 ', parted: 'muster checkpoint in parts 1 ' } as const
-/** Node reads, writes and hashes less than 2 GiB at once. */
+/** Node.js reads, writes and hashes less than 2 GiB at once. */
 const maxBytes = 2 ** 30
 
 /** The head of a distributed checkpoint. `parts` names the files that hold its states (`writeParts`). */
@@ -16,7 +16,7 @@ export interface PartedCheckpoint extends CheckpointHead {
 
 export type Resumed = SavedSearch | (PartedCheckpoint & { readonly file: string })
 
-/** Writes the line with the digest, a line of JSON, and then the words of all states. */
+/** Writes the line with the digest, a line of JSON, and then `log`: all visited states in order of discovery, as 32-bit words. */
 export function writeCheckpoint(file: string, { checkpoint, log }: SavedSearch): void {
   write(file, magic.whole, checkpoint, bytesOf(log))
 }
@@ -64,7 +64,7 @@ function readAll(file: string): Buffer {
   const from = openSync(file, 'r')
   try {
     const { size } = fstatSync(from)
-    // A pipe has no size.
+    // A pipe reports no useful size, so it also takes this path, which reads to the end of the input.
     if (size < maxBytes) return readFileSync(from)
     const all = Buffer.allocUnsafe(size)
     readAt(from, all, 0)
@@ -85,7 +85,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
   }
 }
 
-/** Fills `bytes` from a position in an open file, and returns their number. */
+/** Fills `bytes` from a position in an open file, and returns the number of bytes read. */
 export function readAt(from: number, bytes: Uint8Array, position: number): number {
   for (let at = 0; at < bytes.length; ) {
     const read = readSync(from, bytes, at, Math.min(maxBytes, bytes.length - at), position + at)

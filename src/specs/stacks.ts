@@ -6,7 +6,7 @@ import { generatedMachines } from './generated.ts'
 /** The stack of `spec/corosync/stacks.mu`, lowest first. A test checks that the two agree. */
 export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 'Views', 'ViewFilter', 'Cfg']
 
-/** The stacks of `spec/satellite/stacks.mu`: a node of the ring that has satellites, and a satellite. */
+/** The stacks of `spec/satellite/stacks.mu`. A satellite is a node outside the ring, attached to a parent that is a ring member. */
 export const parentMachines = [...corosyncMachines, 'ParentWords', 'Parent']
 export const satelliteMachines = ['Satellite', 'Cpg', 'Cfg']
 
@@ -33,8 +33,8 @@ export const controllerParentMachines = [...parentMachines, ...resourceMachines]
 export const remoteMachines = [...satelliteMachines, 'RemoteExecutor', 'Executor']
 
 /**
- * The stack of a node of a corosync.conf. It uses the generated machines: loading the specs takes longer than starting a node,
- * so they are interpreted only if gen/ lacks a machine.
+ * The stack of a node that only replaces corosync. Like the other stacks here, it uses the generated machines. Loading the specs
+ * takes longer than starting a node, so they are interpreted only if gen/ lacks a machine.
  */
 export async function corosyncStack(): Promise<Stack> {
   return stackOf('Corosync', corosyncMachines)
@@ -66,14 +66,17 @@ export async function remoteStack(): Promise<Stack> {
   return stackOf('CorosyncRemote', remoteMachines)
 }
 
-/** The machines at both ends of a satellite's connections. */
+/** Returns the messages that a satellite receives from its parent. `resources` adds those for running resources. */
 export async function satelliteMachine(resources = false): Promise<Receiver> {
   return receiverIn(await stackOf('', resources ? satelliteEnd : ['Satellite']), satelliteEnd)
 }
+
+/** Returns the messages that a parent receives from a satellite. `resources` adds those for running resources. */
 export async function parentMachine(resources = false): Promise<Receiver> {
   return receiverIn(await stackOf('', resources ? parentEnd : ['Parent']), parentEnd)
 }
 
+/** One end of the connection between a satellite and its parent, with the messages that it receives. A codec is built from it. */
 export type Receiver = Pick<AnyMachine, 'name' | 'receives'>
 export const satelliteEnd: readonly string[] = ['Satellite', 'RemoteExecutor']
 export const parentEnd: readonly string[] = ['Parent', 'RemoteNodes']

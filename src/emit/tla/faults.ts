@@ -1,3 +1,15 @@
+/*
+ * Generates the TLA+ actions for node faults. They use these operators, which other files generate:
+ *
+ * - `Kept(n, state)` is the state that survives a crash, and `Starting(n, state)` is the step that starts the node from it.
+ *   A step has the new `state`, the messages `sent` and the emitted signals `said`.
+ * - `Said(n, signals)` tags signals with their node, and `Listen` passes them to the monitors.
+ * - `Posted` adds sent messages to the inboxes.
+ * - With `views`, one action runs a whole round of deliveries on a record of node states, queued multicasts and emitted signals
+ *   (`heard`). `Quiet` is that record at the start. `Installed` installs a view and delivers all resulting multicasts, and `Settled`
+ *   assigns the result to the variables. `Around(n, nodes)` selects the nodes in the partition of `n`.
+ */
+
 import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
 import { steppedVariables } from './links.ts'
 
@@ -15,9 +27,9 @@ export function nodeFaults({ model }: ModelInstance, features: Features): Action
 
 function crash(features: Features): Action {
   const spent = spendBudget('crashes', features)
-  const left = `[Quiet EXCEPT !.node[n] = Kept(n, node[n]), !.heard = ${crashSignal}]`
+  const round = `[Quiet EXCEPT !.node[n] = Kept(n, node[n]), !.heard = ${crashSignal}]`
   const stops = features.views
-    ? ["up' = [up EXCEPT ![n] = FALSE]", installed(left, '(Alive \\ {n})')]
+    ? ["up' = [up EXCEPT ![n] = FALSE]", installed(round, '(Alive \\ {n})')]
     : ['Down(n, node[n])']
   return action(
     features.kills ? 'A node is killed between two steps.' : 'A node crashes; messages in flight to it are lost.',
@@ -57,8 +69,8 @@ function reboot(features: Features): Action {
 }
 
 /** Installs a new view in the partition of node `n`, which has just started or crashed. */
-function installed(q: string, upNodes: string): string {
-  return `Settled(Installed(${q}, Around(n, ${upNodes})))`
+function installed(round: string, upNodes: string): string {
+  return `Settled(Installed(${round}, Around(n, ${upNodes})))`
 }
 
 /** Starts node `n` from the state `before`. Monitors receive `signals` before the signals that the start emits. */
@@ -67,6 +79,7 @@ function started(before: string, upNodes: string, signals: string, features: Fea
   return `LET r == Starting(n, ${before}) IN ${linkStart(features, upNodes, signals)}`
 }
 
+/** Assigns the result of the start step `r` to the variables, in a model without views. */
 function linkStart(features: Features, upNodes: string, signals: string): string {
   return [
     "/\\ node' = [node EXCEPT ![n] = r.state]",

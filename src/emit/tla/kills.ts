@@ -1,8 +1,20 @@
+/*
+ * Generates the TLA+ actions for the fault `kills`, which models `kill -9`. A node saves a step, hands its signals to the application,
+ * and then sends its messages. A kill within a step therefore keeps the durable state, but loses the messages and a suffix of the
+ * signals. Before the process dies, the application may give it up to `signalsAfterKill` more signals, whose steps are only saved.
+ *
+ * In the generated text, the variable `left` holds the remaining budgets, and `rest` is its value part-way through an action. A `letter`
+ * is a message in an inbox. `Busy` means that a message can be delivered; a timer that fires then is early. See also `faults.ts`.
+ */
+
 import { signalsAfterKill } from '../../lang/typed.ts'
 import { type Action, action, type Features, type ModelInstance } from './instance.ts'
 import { noSignals, steppedVariables } from './links.ts'
 
-/** The actions that `kills` adds to those of `crashes`. `operators` name the choices of each `operator` line. */
+/**
+ * Returns the actions that `kills` adds to those of `crashes`. Each `operator` line of a model declares a signal that the application
+ * may give to a node. For each such line, `operators` has the name of the TLA+ set of its possible signals and nodes.
+ */
 export function killActions(
   instance: ModelInstance,
   features: Features,

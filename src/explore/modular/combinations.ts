@@ -13,7 +13,7 @@ type Variant = CompletedState
 interface PlacedNode {
   readonly role: number
   readonly variant: Variant
-  /** The node's block, or `anywhere` if it is down. */
+  /** The node's block (its connected component of the network), or `anywhere` if it is down. */
   readonly block: number
 }
 
@@ -22,6 +22,10 @@ interface PlacedNode {
  * partition of them into blocks, and gives each node any state that it can have after a complete ring with as many
  * members of each role as its block has. The nodes choose independently, so this is a superset of the reachable states
  * in which properties are evaluated.
+ *
+ * A ring is open from its installation until its last delivery, and then complete. A role is a class of interchangeable
+ * nodes. A template is a local state up to a renaming of nodes, and a bucket is a set of peers that it cannot
+ * distinguish. A bucket's signature identifies all that the property can observe about these peers in the template.
  */
 export class Combinations {
   readonly #templates: Templates
@@ -66,7 +70,8 @@ export class Combinations {
         for (const placed of assignments(components)) {
           count += monitors.length
           if (count > maxStates) throw new Unproved('there are too many combinations of node states')
-          // If all running nodes are in one block, a node that is down decides whether the network is partitioned.
+          // If all running nodes are in one block, the network may still be partitioned, with a node that is down on the
+          // other side. A property that reads the network must be checked in both cases.
           const needsBoth = reads.network && blocks.length < 2 && placed.some(node => node.block === anywhere)
           for (const monitor of monitors)
             for (const apart of needsBoth ? [false, true] : [false]) yield this.#orbit(placed, monitor, apart)
@@ -154,8 +159,9 @@ export class Combinations {
   }
 
   /**
-   * Returns the row of `relation` for the node at index `at`. Each peer takes a free place in a bucket of its role: a
-   * member's place if it is in the same block, and a non-member's otherwise.
+   * Returns the row of `relation` for the node at index `at`, which gives the bucket in which it has each peer. Each
+   * peer takes a free place in a bucket of its role: a member's place if it is in the same block, and a non-member's
+   * otherwise.
    */
   #bucketsOf(placed: readonly PlacedNode[], at: number): readonly number[] {
     const { variant, block } = placed[at] as PlacedNode

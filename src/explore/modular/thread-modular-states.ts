@@ -9,6 +9,11 @@ import { type Counts, countsUpTo } from './counts.ts'
 /**
  * The local state of one node in an installed ring, with the messages that it may still receive. The other members are
  * only counted, by the buckets of its template.
+ *
+ * A role is a class of interchangeable nodes. A template is a local state up to a renaming of nodes, and a bucket is a
+ * set of peers that it cannot distinguish; bucket 0 is the node itself. A step maps each bucket to a new one for the
+ * nodes that its input names (`named`), such as the sender, and to one for the rest (`unnamed`). A turn is the signal
+ * that a model's `turns` clause gives each member once per ring, so that it can multicast.
  */
 interface LocalState {
   readonly template: number
@@ -31,7 +36,8 @@ export interface CompletedState {
 }
 
 /**
- * Says when a message can be delivered. Regular messages are those sent on installation or in a turn.
+ * Says when a message can be delivered. Regular messages are those sent on installation or in a turn; the term is
+ * unrelated to Totem's regular configuration.
  * - `stale`: before the sender's last regular message. This covers its earlier regular messages, and any left over from
  *   an interrupted ring.
  * - `last`: as the sender's last regular message of a ring.
@@ -170,14 +176,15 @@ export class ThreadModularStates {
       const fresh = this.#zeroCounts(step.next)
       for (const [b, count] of counts.entries()) addCount(fresh, step.named[b], count)
       const awaitsTurn = this.#templates.turn(step.next) !== undefined
-      this.#announce(template, step.sent, !awaitsTurn)
+      this.#addRegular(template, step.sent, !awaitsTurn)
       this.#add({ template: step.next, fresh, heard: this.#zeroCounts(step.next), own: step.sent, awaitsTurn })
     }
   }
 
   /**
-   * Returns the template and the counts of a view for each possible leader. The choice ignores the leaders of earlier
-   * rings, which over-approximates a fixed order of ids.
+   * Returns the template and the counts of a view for each possible leader. The leader is the member that comes first
+   * in the order of node ids, and matters only if the spec uses that order (`idOrderUse`). The choice ignores the
+   * leaders of earlier rings, which over-approximates a fixed order of ids.
    */
   #leaderChoices(template: number, counts: Counts): readonly { readonly template: number; readonly counts: Counts }[] {
     if (!this.#templates.idOrderUse) return [{ template, counts }]
@@ -199,7 +206,7 @@ export class ThreadModularStates {
     const { template, own, awaitsTurn } = state
     if (awaitsTurn) {
       const step = this.#templates.turn(template) as LocalStep
-      this.#announce(template, step.sent, true)
+      this.#addRegular(template, step.sent, true)
       this.#advance({ ...state, own: [...own, ...step.sent], awaitsTurn: false }, step)
     }
     const [first] = own
@@ -214,6 +221,7 @@ export class ThreadModularStates {
   /** Delivers a message from every sender that its role and kind allow, including the node itself. */
   #deliver(state: LocalState, { role, payload, kind }: Message): void {
     const { role: ownRole, buckets } = this.#templates.at(state.template)
+    // The node's own `stale` message must precede its last regular one. In a silent role, no such message marks the end.
     const maySend = state.awaitsTurn || state.own.length > 0 || this.#silent.has(role)
     if (role === ownRole && (kind === 'extra' || (kind === 'stale' && maySend)))
       for (const step of this.#templates.deliverAll(state.template, 0, payload)) this.#react(state, step)
@@ -278,7 +286,7 @@ export class ThreadModularStates {
    * Adds the regular messages of a step. `isComplete` means that the node sends no further regular message in this
    * ring.
    */
-  #announce(template: number, sent: readonly number[], isComplete: boolean): void {
+  #addRegular(template: number, sent: readonly number[], isComplete: boolean): void {
     const { role } = this.#templates.at(template)
     for (const payload of sent) this.#addMessage({ role, payload, kind: 'stale' })
     if (!isComplete) return

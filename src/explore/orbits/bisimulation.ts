@@ -9,8 +9,9 @@ import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
 /**
- * The class of a template. `signatures` holds, for each bucket, an id of all that properties can observe about its
- * nodes now or after any timers.
+ * The bisimulation class of a template, which is a local state up to a renaming of nodes. A bucket is a set of peers
+ * that the template cannot distinguish. `signatures` holds, for each bucket, an id of all that properties can observe
+ * about its nodes now or after any timers. `search.ts` in this folder defines the other terms.
  */
 interface BisimulationClass {
   readonly id: number
@@ -24,7 +25,8 @@ interface TimerEffect {
 }
 
 /**
- * Computes bisimulation classes of local states in a final ring. There only timers fire. If none of them sends a
+ * Computes bisimulation classes of local states in a final ring: one that contains all nodes, and that no remaining
+ * fault or command can change. Once its messages are delivered, only timers fire. If none of them sends a
  * message, the nodes no longer interact, and most of their data about peers is never read again.
  *
  * The class of a template consists of its projection on the variables that properties read and, for each timer, the
@@ -48,7 +50,8 @@ export class Bisimulation {
 
   /**
    * Returns the class of a template. Returns `undefined` if the node is down, or if its timers can send a message, make
-   * it leave, run in a cycle, or have an effect that depends on the leader.
+   * it shut down (`gone after`), run in a cycle, or have an effect that depends on which member is the leader, that is,
+   * first in the order of node ids.
    */
   classOf(template: number): BisimulationClass | undefined {
     if (this.#cache.has(template)) return this.#cache.get(template)
@@ -60,7 +63,10 @@ export class Bisimulation {
     return result
   }
 
-  /** Returns a key that only bisimilar states share, or `undefined` if a group has no class or a ring status. */
+  /**
+   * Returns a key that only bisimilar global states share. Returns `undefined` if some group of nodes has no class, or
+   * has a non-zero status, which means that it is in an open ring or has undelivered messages.
+   */
   keyOf({ groups, relation }: CounterState): string | undefined {
     const classes: BisimulationClass[] = []
     for (const { template, status } of groups) {
@@ -114,6 +120,11 @@ export class Bisimulation {
     return effect && others.every(other => other && sameEffect(effect, other)) ? effect : undefined
   }
 
+  /**
+   * Returns the effect of a timer if the leader is in the bucket `leader`. That bucket splits: `named` gives the new
+   * bucket of the leader, and `unnamed` those of all other nodes, or -1 where none remain. Both halves must end with
+   * the same signature.
+   */
   #timerEffectWithLeader(template: number, leader: number, input: number): TimerEffect | undefined {
     const { next, unnamed, named } = this.#templates.withLeader(template, leader)
     const step = ifSymmetric(() => this.#templates.take(next, input))

@@ -7,15 +7,20 @@ import { type ChargeWork, costs } from './work.ts'
 
 /**
  * A ring during its interruption. `modes` says, for each component that continues, which messages it still receives.
+ * A component is a set of members that move to the next ring together. A group is a set of interchangeable members, and
+ * its queue holds their own multicasts that are not delivered yet. A turn is the signal that a model's `turns` clause
+ * gives each member once per ring, so that it can multicast; it is not a visit of the token.
  */
 interface InterruptedState extends RingState {
   readonly modes: readonly Mode[]
 }
 
 /**
- * Returns all outcomes of an interrupted ring, with the undelivered messages in the queues, and all breaches on the
- * way. Returns `undefined` if there are more than `maxRingStates` states.
+ * Returns all outcomes of an interrupted ring, with the undelivered messages in the queues, and all runtime errors in
+ * the spec (`breach`) on the way. Returns `undefined` if there are more than `maxRingStates` states. `charge` counts
+ * the work against the limit of the search.
  *
+ * Within a ring, a group's `block` is the index of the initial group that it descends from.
  * `componentOfBlock` maps each initial group of the ring to the component in which it continues, numbered from 0, or to
  * -1 if it went down. As in `RingOrders.abandoned`, each component receives a prefix of one total order (mode `full`),
  * then only messages of its own members (`own`), then nothing (`over`).
@@ -85,13 +90,14 @@ function* successorsOf(
   // Components that receive only their own messages are independent, so they are run one after another.
   const active = anyFull ? -1 : modes.findIndex(mode => mode !== over)
   for (const [i, group] of groups.entries()) {
-    // A message that the sender's own component no longer receives counts as not sent. A message of a node that went
+    // A message that the sender's own component no longer receives stays in its queue. A message of a node that went
     // down is delivered only while some component receives the total order.
     if (group.queue.length === 0 || modeOf(group) === over || (!anyFull && componentOf(group) !== active)) continue
     const receives = (other: RingGroup) =>
       modeOf(other) === full || (modeOf(other) === own && componentOf(other) === componentOf(group))
     yield withModes(steps.deliver(state, i, receives))
   }
+  // A component may move to its next mode at any time. `halt` records this in the order of events.
   for (const [component, mode] of modes.entries()) {
     if (mode === over || (!anyFull && component !== active)) continue
     const first = groups.find(group => componentOf(group) === component) as RingGroup

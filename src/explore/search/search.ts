@@ -2,6 +2,11 @@
  * The breadth-first search. It stores and expands states through an `Engine`, and checks safety level by level, then
  * refinement and liveness. `spread` distributes it over MPI ranks. `depth` and `simulate` are the depth-first search
  * and the random walks.
+ *
+ * The parts (`space.parts`) are the tables that intern the components of a state; they call `pulse` during a long expansion, so that a
+ * limit can end it. A kernel is code generated for one model, which expands states faster than `Space`. A root is an artificial state
+ * whose successors are the initial states. A bound is a state constraint. An antecedent is a condition that must hold in some state,
+ * or its property is vacuous. `q` is the index of a property in `checked`, and a `breach` is a runtime error in the spec.
  */
 
 import { isLive, liveness } from '../live/liveness.ts'
@@ -55,8 +60,8 @@ export interface SearchOptions extends EngineChoice {
 export const defaultSearchOptions: SearchOptions = { expand: 'webassembly', expected: 0, warm: 100, byField: true }
 
 /**
- * Visits every state within the bounds breadth first, so that counterexamples are shortest. It ends with the level by which all
- * `wanted` properties are violated or, if none is wanted, with the level of the first violation.
+ * Visits every state within the bounds breadth first, so that counterexamples are shortest. It stops early, at the end of a level,
+ * once all `wanted` properties have been violated or, if `wanted` is empty, once any property has.
  */
 export function explore(
   model: ClosedModel,
@@ -91,10 +96,11 @@ interface Found {
   readonly last?: LastAction
 }
 
-/** A breadth-first search, level by level. `SpreadSearch` overrides `engine`, `begin` and `advance`. */
+/** A breadth-first search, level by level. `SpreadSearch` overrides `engine`, `run`, `begin` and `advance`. */
 export class Search {
   #engine: LocalEngine | undefined
   protected depth = 1
+  /** The number of states that were not expanded because they violate a bound. */
   protected bounded = 0
   readonly #options: SearchOptions
   protected readonly space: Space
@@ -204,7 +210,7 @@ export class Search {
     }
   }
 
-  /** Stores the initial state, or the states of a checkpoint. Returns false after a runtime error before the initial state. */
+  /** Stores the initial state, or the states of a checkpoint. Returns false if computing the initial state raises a runtime error. */
   protected *begin(): Generator<Progress, boolean> {
     const { resume } = this.#options
     if (resume) {
@@ -319,7 +325,10 @@ export class Search {
     this.#note({ property, text, index, last: { stopped: property, text: breach } })
   }
 
-  /** Handles a violated invariant or bound, or a witness of `sometimes`. Only bounds are evaluated again afterwards. */
+  /**
+   * Handles a state that violates an invariant or a bound, or satisfies a `sometimes` property or an antecedent. Only bounds are
+   * evaluated again afterwards. If `ruling` is a string, it is the runtime error that evaluating the property raised.
+   */
   #judged(q: number, index: number): void {
     const { judge, role } = this.checked[q] as Role
     const { name, text } = judge.property
@@ -337,12 +346,13 @@ export class Search {
     if (!this.found.has(found.property)) this.found.set(found.property, found)
   }
 
-  protected limit(besides = 0): string | undefined {
+  /** Returns the name of a limit that has been reached, if any. `extraBytes` is memory in use outside the engine and the parts. */
+  protected limit(extraBytes = 0): string | undefined {
     const { states, bytes, enough } = this.limits
     if (this.engine.count >= states) return `${states} states`
     // The parts' memory grows slowly, and estimating it takes longer than some rounds do.
     if (this.#limitChecks++ % 16 === 0) this.#partsBytes = this.space.parts.bytes
-    if (this.engine.bytes + this.#partsBytes + besides >= bytes) return `${Math.round(bytes / 2 ** 20)} MB`
+    if (this.engine.bytes + this.#partsBytes + extraBytes >= bytes) return `${Math.round(bytes / 2 ** 20)} MB`
     return enough() || undefined
   }
 

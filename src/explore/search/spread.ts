@@ -9,9 +9,12 @@ import type { Engine } from './engine.ts'
 import { Search } from './search.ts'
 
 export interface SpreadOptions extends SpreadEngineOptions {
-  /** See `EngineOptions`. Until a kernel takes over, every rank has all states. */
+  /**
+   * The number of states after which a kernel (code generated for the model) takes over the expansion. Until then, every rank runs
+   * the same search and holds all states. Afterwards the states are distributed over the ranks.
+   */
   readonly warm: number
-  /** A checkpoint from before a kernel took over; or a later one, with the parts that this rank is to read. */
+  /** The checkpoint to resume from. If it was saved after the states were distributed, it lists the parts that this rank reads. */
   readonly resume?: SavedSearch | (CheckpointHead & { readonly parts: readonly Part[] })
   /** Saves a checkpoint when one is due at some rank, and when the search ends incomplete. */
   readonly keeper?: {
@@ -29,8 +32,8 @@ export interface Usage {
 }
 
 /**
- * One rank of a distributed breadth-first search. Every rank produces the report of a single process, except for `bytes`. A limit that
- * one rank reaches ends all ranks. The memory limit applies to each rank.
+ * One rank of a distributed breadth-first search. Every rank returns the same report as a search in one process would, except for
+ * `bytes`. A limit that one rank reaches ends all ranks. The memory limit applies to each rank.
  */
 export class SpreadSearch extends Search {
   usage: Usage = { bytes: 0, fullest: 0, sent: 0 }
@@ -131,6 +134,7 @@ export class SpreadSearch extends Search {
     return undefined
   }
 
+  /** Runs a collective operation, and yields progress while it waits for other ranks. The loss of a rank ends the search like a limit. */
   *#waiting<T>(together: Collective<T>): Generator<Progress, T> {
     try {
       for (let now: Progress | undefined; ; ) {
@@ -140,7 +144,7 @@ export class SpreadSearch extends Search {
         yield now
       }
     } catch (error) {
-      // To a single process this is a limit; here the other ranks would wait for ever.
+      // A search in one process reports a full heap as a limit. Here it must be fatal, or the other ranks would wait for ever.
       if (error instanceof HeapFull) throw new Error(`${error.message}: pass --max-memory`)
       if (!(error instanceof RankLost)) throw error
       this.lost = true

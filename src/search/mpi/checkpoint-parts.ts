@@ -1,3 +1,8 @@
+/*
+ * The files of a distributed checkpoint. The head, in FILE, holds the data that is the same on all ranks. The folder FILE.parts holds
+ * one part for each rank: that rank's states, as a sequence of chunks of 32-bit words.
+ */
+
 import { createHash } from 'node:crypto'
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
@@ -14,7 +19,7 @@ function folderOf(file: string): string {
 
 /**
  * Each rank writes its part under a new name. Only then does rank 0 replace the head, which lists the parts, and remove the previous
- * ones, so a complete checkpoint always exists. A failure on any rank is thrown on rank 0.
+ * parts, so a complete checkpoint always exists. A failure on any rank is thrown on rank 0.
  */
 export function* writeParts(
   ranks: Ranks,

@@ -2,17 +2,21 @@ import { maker, type Rec } from '../../core/value.ts'
 import { viewPrefix } from './view-messages.ts'
 
 /**
- * The fast path for CPG multicasts, the most frequent message: it encodes and decodes them directly as strings.
+ * The fast path for CPG multicasts, the most frequent message: it encodes and decodes them directly as strings with one
+ * character for each byte. Integers are little-endian.
  * The bytes equal those of the general codec, `formats/totem/service.ts`, in the totempg group "a".
  */
 
-// The totempg header has the number of groups and the name's length, two bytes each, then the name. The message id follows.
+// The totempg header has the number of groups and the name's length, two bytes each, then the name.
 const head = '\x01\0\x01\0a'
+/** The message id, which follows that header: function 3 (multicast) of service 2 (CPG). */
 const id = '\x03\0\x02\0'
+/** The size of corosync's `struct req_exec_cpg_mcast` without the body. */
 const structSize = 184
 const longestName = 128
 /** The number of bytes before the body. */
 const size = head.length + structSize
+/** The byte offsets of the fields in a message. */
 const at = {
   size: head.length + 8,
   nameLength: head.length + 16,
@@ -36,6 +40,7 @@ interface Head {
   readonly length: number
 }
 const none: Head = { text: '', group: '', pid: 0, length: Number.NaN }
+// The headers of the last message that was encoded and of the last that was decoded.
 let written = none
 let read = none
 
@@ -71,6 +76,7 @@ function readHead(message: string, length: number): Head | undefined {
   if (length < 0 || !message.startsWith(head) || !message.startsWith(id, head.length)) return undefined
   const named = numberAt(message, at.nameLength)
   if (numberAt(message, at.size) !== structSize + length || numberAt(message, at.length) !== length) return undefined
+  // A group name with `viewPrefix` marks a message of a group with views, which the general codec decodes.
   if (named > longestName || message.startsWith(viewPrefix, at.name)) return undefined
   const group = message.slice(at.name, at.name + named)
   return { text: message.slice(0, size), group, pid: numberAt(message, at.pid), length }
