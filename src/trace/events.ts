@@ -5,7 +5,12 @@ import { List, SortedMap, same, type Value } from '../core/value.ts'
 import type { TraceEffect, TraceInput, TraceTimed } from './format.ts'
 import { decode, encode, type Json, type JsonPath, show } from './values.ts'
 
-/** Why an event does not fit the stack that should have produced it; `path` leads down from the event. */
+/*
+ * Converts the inputs, effects and state of a node to and from the JSON of a trace. A stack is the list of machines that a node runs,
+ * and a shape is the run-time description of a type of the spec.
+ */
+
+/** The reason why a recorded event does not match the stack's types. `path` locates the wrong value within the event. */
 export interface EventMismatch {
   readonly path: JsonPath
   readonly why: string
@@ -158,7 +163,7 @@ export function decodeKept(
 
 /**
  * Returns the fields that differ between two states, keyed by `Machine.field`, in stack order. A map or list that retains part of its
- * old content is encoded as a `MapChange` or `ListChange`, because large stores usually change by one item.
+ * old content is encoded as a `MapChange` or `ListChange`, because large collections usually change by one item.
  */
 export function changedFields(stack: Stack, before: NodeState, after: NodeState): Record<string, Json> {
   const changed: Record<string, Json> = {}
@@ -234,7 +239,7 @@ export function changedTo(before: Json | undefined, change: Json): Json {
   return [...old.slice(dropped, dropped + kept), ...added]
 }
 
-/** Encodes one field of a machine's state, which may also be `phase` or `armed`. */
+/** Encodes one field of a machine's state. Besides its declared fields, a machine has its `phase` and its `armed` timers. */
 export function encodeField(machine: AnyMachine, name: string, value: unknown): Json {
   if (name === 'phase') return value as string
   if (name === 'armed')
@@ -309,7 +314,7 @@ function encodeLeft(stack: Stack, { left }: Timed): TraceTimed {
   }
 }
 
-/** Omits timers that the stack does not have, since no step can query them. */
+/** Decodes the recorded remaining times of timers. Omits timers that the stack does not have, since no step can query them. */
 function decodeLeft(stack: Stack, { left }: TraceTimed): Timed {
   if (!left) return {}
   const known = left.flatMap(({ machine: name, timer, ms }): Remaining[] => {

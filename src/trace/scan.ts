@@ -1,4 +1,9 @@
-/** The leading members of an event, and the byte ranges of the others in its line. Ends are exclusive. */
+/*
+ * The fast path for reading a trace. It validates a line and finds the offsets of its JSON fields without building their values, so that
+ * `written.ts` can parse them on demand.
+ */
+
+/** The values of the first fields of an event, and the byte ranges of the other fields. Ends are exclusive. */
 export interface Parts {
   readonly node: number
   readonly index: number
@@ -13,16 +18,17 @@ export interface Parts {
   readonly inputEnd: number
   readonly effectsStart: number
   readonly effectsEnd: number
+  /** The offset of the 16 hexadecimal digits that hash the node's state after the step. */
   readonly digestStart: number
-  /** 0 if the event has no member `changed`. */
+  /** 0 if the event has no field `changed`. */
   readonly changedStart: number
   readonly changedEnd: number
 }
 
 /**
- * Scans an event in the recorder's exact format, with members in order and no whitespace. If it succeeds, the line is valid JSON with
- * the structure of an event. Any other line gives `undefined`, and is left to `JSON.parse` and `misformed`. The bytes must be valid
- * UTF-8.
+ * Scans an event in the recorder's exact format, with fields in order and no whitespace. If it succeeds, the line is valid JSON with
+ * the structure of an event. Any other line gives `undefined`, and is left to `JSON.parse` and the validator in `envelope.ts`. The
+ * bytes must be valid UTF-8.
  */
 export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts | undefined {
   let at = literal(bytes, start, literals.node)
@@ -85,7 +91,10 @@ const noMatch = -1
 /** The value of the number that `unsigned` or `milliseconds` scanned last. */
 let lastNumber = 0
 
-/** Values nested deeper are left to `JSON.parse` and `decode`, which counts an option as a level, and refuses at 100. */
+/**
+ * A line with deeper nesting is left to `JSON.parse`. The limit is less than half of the 100 levels that `decode` accepts, because
+ * `decode` counts an optional value as an extra level.
+ */
 const maxDepth = 40
 /** A number with more digits may not be exactly representable. */
 const maxDigits = 15

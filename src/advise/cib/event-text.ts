@@ -5,6 +5,7 @@ import { some } from './finding.ts'
 import { edgesOf } from './graph.ts'
 import { isBan, type Subject } from './subject.ts'
 
+/** Describes one fault or repair of a counterexample, as a clause. */
 export function eventText(event: Event, subject: Subject): string {
   const node = 'host' in event ? subject.node(event.host) : ''
   switch (event.kind) {
@@ -43,7 +44,10 @@ export function eventText(event: Event, subject: Subject): string {
   }
 }
 
-/** Explains why nodes are excluded. Each sentence has a leading space: ` Not on a and b: …` */
+/**
+ * Explains why a resource cannot run on some nodes. A `Bar` is a node and the obstacle on it. Nodes with the same obstacle share a
+ * sentence, and each sentence has a leading space: ` Not on a and b: …`
+ */
 export function barsText(bars: readonly Bar[], subject: Subject): string {
   const nodes = [...edgesOf(bars.map(one => [obstacleText(one.obstacle, subject), subject.node(one.host)] as const))]
   const more = nodes.slice(maxReasons).flatMap(([, names]) => names)
@@ -53,6 +57,7 @@ export function barsText(bars: readonly Bar[], subject: Subject): string {
 
 const maxReasons = 4
 
+/** The ids of the constraints that cause these obstacles. */
 export function constraintsIn(bars: readonly Bar[]): readonly string[] {
   return bars.flatMap(({ obstacle }) => ('constraint' in obstacle ? obstacle.constraint : []))
 }
@@ -85,6 +90,7 @@ function obstacleText(obstacle: Obstacle, subject: Subject): string {
 function colocationText(id: string, subject: Subject): string {
   const [one, second] = subject.colocations.filter(each => each.name === id)
   if (!one) return id
+  // A constraint with resource sets expands to several colocations with the same id, so no single pair can be named.
   if (second) return `the colocation ${id} rules it out`
   const [dependent, primary] = [subject.name(one.dependent.resource), subject.name(one.primary.resource)]
   if (one.score > 0) return `${id} keeps ${dependent} with ${primary}`

@@ -17,10 +17,11 @@ export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lin
   readonly sentence: (names: readonly string[]) => string
   /** The advice to give if no change of the CIB helps. */
   readonly advice?: string
-  /** Set if an agent or the design intends this outcome, so that no remedy is sought. */
+  /** Set if the configuration intends this outcome, or an agent's attribute decides it. No remedy is then sought. */
   readonly intended?: true
 }
 
+/** Describes the violation of a counterexample. `change` is the remedy that avoids the violation, if one was found. */
 export function wordingOf(counterexample: Counterexample, change: Change | undefined, subject: Subject): Wording {
   const { violation } = counterexample
   if (violation.kind === 'Stranded') return stranded(violation.lack, counterexample, subject)
@@ -72,6 +73,7 @@ export function wordingOf(counterexample: Counterexample, change: Change | undef
   }
 }
 
+/** Describes a healthy resource that moves or restarts. The cause of a restart is inferred from the remedy. */
 function disturbed(
   { violation, events }: Counterexample,
   change: Change | undefined,
@@ -101,6 +103,10 @@ function disturbed(
       }
 }
 
+/**
+ * Describes a resource that is not running or, with `goal.leads`, not promoted. `followers` are the goals that are unmet only because
+ * this one is. `already` means that the violation occurs without any fault.
+ */
 function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterexample, subject: Subject): Wording {
   const already = events.length === 0
   const base = {
@@ -158,6 +164,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterex
       const design = already ? undefined : whyStoppedByDesign(goal.name, bars, subject)
       if (design !== undefined)
         return { ...barred, severity: 'note', intended: true, sentence: because(` by design: ${design}${why}`) }
+      // Some constraints are created by an agent, or test a node attribute that an agent sets.
       const [managed] = constraintsIn(bars).flatMap(id => agentManaged(id, subject) ?? [])
       if (!managed) return { ...barred, sentence: because(why), advice: adviceFor(goal, bars) }
       const unknown = managed.attribute !== undefined && !isRecorded(managed.attribute, subject)
@@ -208,6 +215,7 @@ function devicesOf({ scope }: Counterexample) {
   return scope.site.fencer.levels.items.flatMap(levels => levels.items.flatMap(level => level.items))
 }
 
+/** Describes a resource that runs on both sides of a partition. A device that is not `real` reports success and does nothing. */
 function split(counterexample: Counterexample, subject: Subject): Omit<Wording, 'names'> {
   const { fencing, policy } = optionsOf(subject.input.cib)
   const fakes = devicesOf(counterexample).flatMap(one => (one.real || !fencing ? [] : one.name))
@@ -236,6 +244,7 @@ function split(counterexample: Counterexample, subject: Subject): Omit<Wording, 
   }
 }
 
+/** Describes a node that cannot be fenced or, with `on`, unfenced. `silent` names the unresponsive devices. */
 function unfenceable(
   { host, on, silent }: Extract<Violation, { kind: 'Unfenceable' }>,
   { scope, events }: Counterexample,

@@ -1,4 +1,4 @@
-/** Parses scores, booleans and durations as Pacemaker does (pacemaker-explained, "Data types"). */
+/** Parses scores, booleans and durations as Pacemaker does (pacemaker-explained, "Data types"). Invalid text gives `null`. */
 
 const infinity = 1_000_000
 
@@ -14,11 +14,12 @@ export function readNumber(text: string): number | null {
   return Number.isNaN(number) ? null : bounded(number)
 }
 
-/** A decimal as thousandths, which are exact enough for rules. */
+/** Parses a decimal number and multiplies it by 1,000, because the scheduler compares the numbers in rules as integers. */
 export function readThousandths(text: string): number | null {
   return /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text) ? bounded(Math.round(Number(text) * 1000)) : null
 }
 
+/** The colours have fixed scores here. For health attributes, the scheduler applies the `node-health-*` options itself. */
 export function readScore(text: string): number | null {
   const word = text.trim().toLowerCase()
   if (word === 'infinity' || word === '+infinity') return infinity
@@ -48,7 +49,10 @@ const units: Readonly<Record<string, number>> = {
   hr: 3_600_000,
 }
 
-/** In milliseconds; a number without a unit means seconds. Also `P…` durations of ISO 8601, whose seconds need no `T`. */
+/**
+ * Parses a duration into milliseconds. A number without a unit means seconds. ISO 8601 durations without years or months are accepted
+ * too, and `P30S` is read as `PT30S`.
+ */
 export function readMs(text: string): number | null {
   const iso = /^P(?:(\d+)W)?(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?)?(?:(\d+)S)?$/.exec(text)
   if (iso) {
@@ -66,6 +70,7 @@ export function readMs(text: string): number | null {
   return found && unit !== undefined ? bounded(Math.trunc(Number(found[1]) * unit)) : null
 }
 
+/** These numbers equal the role constants of `spec/policy/state.mu`. */
 const roles: Readonly<Record<string, number>> = {
   stopped: 1,
   started: 2,

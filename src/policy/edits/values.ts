@@ -29,13 +29,13 @@ export interface Pair {
 export interface SectionPair extends Pair {
   /** `nodes`, `crm_config`, `rsc_defaults` or `op_defaults`. */
   readonly section: string
-  /** By name or id. */
+  /** The name or id of the node, for the section `nodes`. */
   readonly node?: string | undefined
   /** The id of its set. By default the pair is changed in every set that contains it and has no rule. */
   readonly set?: string | undefined
 }
 
-/** Sets a parameter or meta-attribute. As with crm_resource, a parameter of a clone goes to the resource in it. */
+/** Sets a parameter or meta-attribute. As with crm_resource, a parameter that a clone lacks is set on the cloned resource. */
 export function withValue(root: Element, resource: string, kind: ValueSet, pair: Pair): Element {
   const [named] = lineageOf(root, resource)
   const inner = kind !== 'meta_attributes' && isClone(named) && ownValue(named, kind, pair.name) === undefined
@@ -51,7 +51,7 @@ export function withNodeUtilization(root: Element, name: string, pair: Pair): El
 
 /**
  * Sets a pair as `crm_attribute` does, and gives new sets and pairs the ids that it would give them. Returns `root` itself if it has the
- * value already. The id of a new pair ends with `label`.
+ * value already. The id of a new pair ends with `label`, by which a caller can later recognise a pair that it has created.
  */
 export function withPair(root: Element, pair: SectionPair, label: string = pair.name): Element {
   const { section, name, value } = pair
@@ -81,7 +81,10 @@ export function withPair(root: Element, pair: SectionPair, label: string = pair.
   })
 }
 
-/** Removes a meta-attribute from these elements at any depth, and appends a set with its new value, at the source position of `at`. */
+/**
+ * Removes a meta-attribute from these elements at any depth, and appends a set with its new value. The new elements take the line and
+ * column of `at`.
+ */
 export function overridden(children: Element[], at: Element, name: string, value: string): Element[] {
   const without = (all: Element[]): Element[] =>
     all.filter(one => !isPairNamed(name)(one)).map(one => ({ ...one, children: without(one.children) }))
@@ -94,7 +97,10 @@ export function ownValue({ children }: Element, kind: ValueSet, name: string): s
     ?.attributes.value
 }
 
-/** `id` is that of the set to prefer, and to create if there is none. */
+/**
+ * Sets or deletes a pair in the sets of `owner`. A new pair goes into the set `id`, or else into the first set without a rule or
+ * reference, or else into a new set named after `id`.
+ */
 function withOwnPair(
   root: Element,
   owner: Element,
@@ -109,7 +115,7 @@ function withOwnPair(
   const holders = sets.filter(
     set => set.children.some(isNamed) || resolvedChildren(document, resolved(document, set), 'nvpair').some(isNamed),
   )
-  // Changing such a value would change other resources, and adding one beside it might have no effect.
+  // A value behind an id-ref may be shared with other resources. A new pair might be overridden by that value, or by one with a rule.
   const indirect = holders.find(set => !isPlain(set) || !set.children.some(one => isNamed(one) && idOf(one) !== ''))
   if (indirect)
     throw new WrongRequest(

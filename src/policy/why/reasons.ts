@@ -7,7 +7,7 @@ import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.t
 import { longName } from '../names.ts'
 import { scoreText } from '../scores.ts'
 
-/** A reason as text. `leader` is the primitive whose own placement causes it. */
+/** A reason for a placement. For a colocation, `leader` is the index of the primary's primitive, whose placement is explained next. */
 export interface Reason {
   readonly text: string
   readonly leader?: number | undefined
@@ -37,14 +37,15 @@ export function unavailability(host: Host): string | undefined {
 }
 
 /** Describes a contribution. Its `because` is the id of a constraint or ticket, or else a phrase of the scheduler. */
-export function contributionReason(work: Work_, id: number, share: Contribution): Reason {
-  const { because, host, score } = share
+export function contributionReason(work: Work_, id: number, contribution: Contribution): Reason {
+  const { because, host, score } = contribution
   const node = hostAt(work, host).name
-  const family = lineage(work, id)
+  const withAncestors = lineage(work, id)
   const among = (some: readonly number[]) => some.map(at => work.colocations.at(at)).find(one => one?.name === because)
+  // `wishes` lists, for each resource, the colocations in which it is the dependent.
   const colocation = among([
     ...thisWithColocations(work, id).items,
-    ...family.flatMap(one => work.wishes.at(one)?.items ?? []),
+    ...withAncestors.flatMap(one => work.wishes.at(one)?.items ?? []),
   ])
   if (colocation) return colocationReason(work, colocation)
   const follower = among(withThisColocations(work, id).items)
@@ -53,14 +54,14 @@ export function contributionReason(work: Work_, id: number, share: Contribution)
       text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, contribute ${scoreText(score)} for ${node}`,
     }
   if (because === 'shutdown-lock') return { text: 'shutdown-lock holds it for the node that was shut down' }
-  // The scheduler gives this reason whenever the next role was set to Stopped, whatever the cause.
+  // The scheduler records `target-role` whenever the next role is Stopped, even if a failure is the cause.
   if (because === 'target-role' && resourceAt(work, id).target !== stopped)
     return {
       text: `it is kept stopped after a failure${work.hosts.items.map((_, at) => failureText(work, id, at)).find(Boolean) ?? ''}`,
     }
   if (because === 'stickiness') return { text: `it runs on ${node} already, with a stickiness of ${scoreText(score)}` }
   if (because === 'node health') return { text: `the health of ${node} contributes ${scoreText(score)}` }
-  if (work.locations.items.some(one => one.name === because)) return { text: locationText(share, node) }
+  if (work.locations.items.some(one => one.name === because)) return { text: locationText(contribution, node) }
   if (work.tickets.items.some(one => one.ticket === because))
     return {
       text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'in standby' : 'not granted'}`,
@@ -75,6 +76,7 @@ function locationText({ because, score }: Contribution, node: string): string {
   return `location ${because}${origin} ${score <= -infinity ? 'bans it' : `gives ${node} a score of ${scoreText(score)}`}`
 }
 
+/** Describes a colocation (a `Pull`) from the side of its dependent, and says where the primary is placed. */
 function colocationReason(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Reason {
   const other = resourceAt(work, primary)
   const parts = primitivesOf(work, primary)
@@ -91,6 +93,7 @@ function colocationReason(work: Work_, { name, dependent, primary, primaryRole, 
     placed.length > 1
       ? undefined
       : (placed[0] ?? candidates.find(id => resourceAt(work, id).place !== null) ?? candidates[0])
+  // Members of a group or bundle have implicit colocations, whose names would mean nothing to an operator.
   const whole = other.bundle ?? other.parent
   if (whole !== null && lineage(work, dependent).includes(whole))
     return { text: `as a part of ${resourceAt(work, whole).name} it follows ${primaryText}`, leader }

@@ -24,7 +24,10 @@ export interface Host {
   readonly node: Node
   /** The state after the last step, or the initial state before `start`. */
   readonly state: () => NodeState
-  /** The time at which the current step first read a timer, or else the present time. A slow disk must not prolong a lease. */
+  /**
+   * The time at which the current step first read a timer's remaining time, or else the present time. Deadlines that the step computes
+   * count from this time, so that a slow save of the state does not prolong a lease.
+   */
   readonly stepTime: () => number
   /** Runs the first step, and performs its effects before returning. */
   readonly start: () => void
@@ -56,15 +59,18 @@ interface HostOptions {
   readonly kept?: NodeState
   /** Whether the trace also records the state changes of each step. */
   readonly changes: boolean
+  /** The name of the model that the trace should be checked against, for the trace's header. */
   readonly model?: string
   readonly onHalt: (why: Error) => void
 }
 
 /**
  * Creates the step loop: take an input, run the node step, record it, save the durable state if it changed, then perform the effects
- * in order. So a crash never loses state on which a sent message depends. The host's only choice is when a ranged timer fires.
+ * in order. So a crash never loses state on which a sent message depends. The host's only nondeterministic choice is the delay of a
+ * timer that is armed with a range.
  */
 export function createHost(node: Node, ports: Ports, options: HostOptions): Host {
+  // A machine that leaves a message waiting in the network can run only in the model checker.
   const awaits = whyAwaits(node.stack)
   if (awaits) throw new Error(awaits)
   let state = initialState(node, options.kept)
@@ -79,6 +85,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
   const timers = new Map<string, RunningTimer>()
   let timerReadings: Remaining[] = []
   let readAt: number | undefined
+  /** Set by `sendBefore`. `nodeStep` calls `look` with the step so far, before it handles a signal of this kind. */
   let before: { readonly signal: string; readonly look: typeof sendEarly } | undefined
   /** The number of this step's effects that `sendEarly` has processed, or -1 until it is called. */
   let earlyEffects = -1
@@ -187,6 +194,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     const name = `${machine} ${key(timer)}`
     disarm(name)
     const now = ports.now()
+    // If the step has read a timer, the delay counts from that reading: see `stepTime`.
     const ms = (least < most ? ports.choose(least, most) : least) - (now - (readAt ?? now))
     const running: RunningTimer = {
       due: now + ms,

@@ -16,7 +16,7 @@ interface LoadedState {
   readonly state?: NodeState
 }
 
-/** The durable state of one node, in its state folder: in `kept_<nodeid>`, or in a journal that this file names. */
+/** The durable state of one node, in its state folder. The file `kept_<nodeid>` holds the state, or the commit record of a journal. */
 export interface Store {
   readonly file: string
   readonly kept: LoadedState
@@ -25,7 +25,7 @@ export interface Store {
 }
 
 const maxFileBytes = 16 * 2 ** 20
-/** This is enough for the largest CIB, its history, and some CIBs that lost a conflict. */
+/** This is enough for the largest CIB, its history, and the conflicting CIBs that are preserved for the operator. */
 const maxStateBytes = 160 * 2 ** 20
 /** A larger state is stored in a journal, so that a save writes only the change. */
 const journalThreshold = 64 * 2 ** 10
@@ -74,14 +74,15 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   const head = { node: self, lives: kept.incarnation + 1 }
   let journal: Journal | undefined
   /** Whether the last save is known to have left a state file without a journal. */
-  let plain = false
+  let knownUnjournalled = false
 
   function writeSnapshot(state: NodeState | undefined): void {
     const stored = state ? encodeKept(stack, state) : null
     const snapshot = JSON.stringify(stored)
     if (Buffer.byteLength(snapshot) > maxStateBytes) throw new RangeError(`it has more than ${maxStateBytes} bytes`)
-    const slotInUse = plain ? undefined : readContent(files, file)?.journal?.slot
-    plain = false
+    // Journals alternate between two files, so that the old journal stays valid until the state file is replaced.
+    const slotInUse = knownUnjournalled ? undefined : readContent(files, file)?.journal?.slot
+    knownUnjournalled = false
     const large = state !== undefined && snapshot.length > journalThreshold
     journal = large
       ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot })
@@ -92,7 +93,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
       withChecksum(journal ? { ...head, journal: journal.commitRecord() } : { ...head, kept: stored }),
     )
     if (slotInUse) files.write(journalFile(file, slotInUse), '')
-    plain = !large
+    knownUnjournalled = !large
   }
 
   function save(state: NodeState | undefined): void {
@@ -109,10 +110,11 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   return { file, kept, save }
 }
 
-/** Version 1 has `kept`, version 2 `journal`. */
+/** The content of the state file. Version 1 has the state itself in `kept`, and version 2 has a commit record in `journal`. */
 interface Content {
   readonly version?: number
   readonly node: NodeId
+  /** The number of starts of the node, including the one that wrote the file. */
   readonly lives: number
   readonly kept?: Stored | null
   readonly journal?: CommitRecord
@@ -142,6 +144,7 @@ function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): 
   const stored = adapt(found)
   if (typeof stored === 'string') throw new MisfitError(file, stored)
   const state = decodeKept(stack, stored)
+  // The path begins with `input.kept`, which has a meaning only in a trace.
   if ('why' in state) throw new MisfitError(file, [state.path.slice(2).join('.'), state.why].filter(Boolean).join(': '))
   return { incarnation: content.lives, state }
 }

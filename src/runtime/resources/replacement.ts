@@ -14,13 +14,16 @@ import { startParametersOf } from './operations.ts'
 
 export interface Replacement {
   readonly cluster: Cluster
-  /** Resources that have to restart. */
+  /** The resources whose parameters have changed, and which therefore restart or reload. */
   readonly changed: SortedSet<string>
   /** Each begins with its line and column. */
   readonly warnings: readonly string[]
 }
 
-/** Compiles a replacement CIB, or returns all errors, one on each line. With `lenient`, only new limitations are reported. */
+/**
+ * Compiles a replacement CIB, or returns all errors, one on each line. A limitation is a use of a Pacemaker feature that Muster does not
+ * fully support. With `lenient`, the limitations that the current CIB already has are not reported.
+ */
 export function replacementOf(
   text: string,
   current: Cluster,
@@ -42,6 +45,7 @@ export function replacementOf(
       .filter(one => one.severity === severity)
       .map(({ span, message }) => `${span.line}:${span.column}: ${message}`)
   if (!plain) return { error: lines('error').join('\n') || 'this is not a CIB' }
+  // The XML may contain secrets and is recorded in traces, so it is encrypted if the current one is.
   const cluster = rec({ ...plain, source: encryptedLike(current.source, text) }) as Cluster
   if (!configurationOf(cluster)) return { error: 'the result exceeds the limits on the depth and size of elements' }
   return { cluster, changed: changedIn(current, withTransient(cluster, current)), warnings: lines('warning') }
@@ -97,6 +101,7 @@ function unchangedResources(before: Cluster, after: Cluster): ReadonlySet<string
   return unchanged
 }
 
+/** The children of a resource that can contain parameters. */
 function holdersOf({ children }: Element): readonly Element[] {
   return children.filter(({ name }) => name === 'instance_attributes' || name === 'operations')
 }
@@ -105,6 +110,7 @@ function allEqual(ones: readonly Element[], others: readonly Element[]): boolean
   return ones.length === others.length && ones.every((one, at) => isEqual(one, others[at] as Element))
 }
 
+/** A rule or an id-ref never counts as equal, because its effect depends on more than its own XML. */
 function isEqual({ name, attributes, children }: Element, other: Element): boolean {
   if (name !== other.name || name === 'rule' || 'id-ref' in attributes) return false
   for (const key in attributes) if (attributes[key] !== other.attributes[key]) return false

@@ -17,7 +17,7 @@ export interface Traffic {
   readonly counters: Counters
   /** Whether the kernel accepted the last outgoing datagram. */
   readonly up: () => boolean
-  /** Resolves once everything sent before has been handed to the system. */
+  /** Resolves once everything sent before has been handed to the kernel. Only one call may be waiting at a time. */
   readonly flush: () => Promise<void>
 }
 
@@ -27,11 +27,14 @@ export interface Endpoint {
   readonly socket?: Socket | undefined
   readonly datagrams: Datagrams
   readonly addresses: ReadonlyMap<NodeId, string>
+  /** The inverse of `addresses`, to identify the sender of a datagram. */
   readonly owners: ReadonlyMap<string, NodeId>
 }
 
+/** The sending side that all sockets of a node share. It counts datagrams and applies the injected faults. */
 export interface Outlet {
   readonly traffic: Traffic
+  /** Sends one datagram, unless the node has no address or the traffic to it is cut. */
   readonly launch: (over: Endpoint, to: NodeId, bytes: Uint8Array) => void
   /** Whether traffic from this node must be dropped. */
   readonly isCut: (from: NodeId) => boolean
@@ -99,7 +102,7 @@ export async function bindEndpoint(
   const family = isIPv6(address) ? 6 : 4
   // All addresses are already numeric. Skipping the lookup lets a datagram leave in the same turn of the event loop.
   const lookup: SocketOptions['lookup'] = (host, _, found) => found(null, host, family)
-  // Only Node knows which interface the zone of an address names.
+  // Batching with sendmmsg and recvmmsg is not used for an IPv6 address with a zone (`%eth0`), which only Node.js can resolve.
   const mmsg = address.includes('%') ? undefined : await loadMmsg()
   const socket = createSocket({ type: `udp${family}`, lookup })
   await bind(socket, port, address)

@@ -4,9 +4,13 @@ import { type Attributes, type DraftElement, element, operation, readAgent, sect
 import type { Position } from './lines.ts'
 import { identifier, ParseError, type Words } from './words.ts'
 
-/** `flags` are the `--options` of the line, wherever they stand. */
+/**
+ * Applies one pcs command line to `draft`, the configuration under construction. `words` are the remaining arguments, and `flags` are
+ * the `--options` from anywhere in the line.
+ */
 export type Command = (words: Words, draft: Draft, flags: ReadonlyMap<string, string>) => void
 
+/** Reads the id of a resource. If the input has not defined that resource, the draft gains a placeholder for it. */
 function named(words: Words, draft: Draft): DraftElement {
   return draft.resource(words.need('a resource'), words.start)
 }
@@ -28,6 +32,7 @@ export function create(agent: (words: Words) => Attributes): Command {
     if (group !== undefined) join(group, [one], at, draft, flags)
     settings(one, words, draft)
     if (flags.has('disabled')) draft.setMeta(clone ?? one, at, { 'target-role': 'Stopped' })
+    // pcs adds default monitor operations, which `assume.ts` later supplies for the primitives in this set.
     draft.created.add(one)
   }
 }
@@ -47,6 +52,7 @@ function addOperation(one: DraftElement, words: Words, draft: Draft, replaces: b
   const name = words.need('an operation')
   const op = operation(name, at, words.pairs(), name === 'monitor' ? '60s' : '0s')
   const { children } = section(one, 'operations', at)
+  // The search counts towards the limit on the work that one input may cause.
   draft.spend(at, children.length)
   const old = replaces
     ? children.findIndex(({ attributes: a }) => a.name === name && a.role === op.attributes.role)
@@ -64,6 +70,7 @@ function cloned(one: DraftElement, sort: string, words: Words, draft: Draft, giv
   return clone
 }
 
+/** Adds members to a group, which is created if necessary. They go at its end, unless `--before` or `--after` is given. */
 function join(
   id: string,
   members: readonly DraftElement[],
@@ -82,12 +89,14 @@ function join(
   group.children.splice(index < 0 ? group.children.length : index + Number(flags.has('after')), 0, ...moved)
 }
 
+/** Takes these members out of a group or clone, or all members if none is given. A parent that becomes empty is removed. */
 function dissolve(parent: DraftElement, members: readonly DraftElement[], at: Position, draft: Draft): void {
   if (parent.name === 'primitive') throw new ParseError(at, `the text does not show what is in ${parent.attributes.id}`)
   for (const one of members.length > 0 ? members : draft.membersOf(parent)) draft.release(one, at)
   if (draft.membersOf(parent).length === 0) draft.remove(parent, at)
 }
 
+/** Returns a command that sets these meta-attributes on each resource that it names. An empty value deletes the attribute. */
 export function metaCommand(values: Readonly<Record<string, string>>): Command {
   return (words, draft) => {
     for (const one of allNamed(words, draft)) draft.setMeta(one, words.start, values)

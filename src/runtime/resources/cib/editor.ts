@@ -27,7 +27,10 @@ export interface EditRequest {
   readonly epoch?: number | undefined
   /** Receives the exported CIB, and is called again after a conflicting write. If it returns its argument, no revision is made. */
   readonly change: (root: Element) => Element | Refused
-  /** Set if the operator replaces the whole CIB. That resolves conflicts, and even existing unsupported features are refused. */
+  /**
+   * Set if the operator replaces the whole CIB. The conflicting CIBs that were preserved then count as resolved, and unsupported features
+   * are refused even if the current CIB has them.
+   */
   readonly whole?: boolean
   /** Refuses a change that introduces an agent which this node lacks. By default that is only a warning. */
   readonly checkAgents?: boolean | undefined
@@ -45,13 +48,15 @@ export interface Editor {
 interface EditorOptions {
   readonly node: Node
   readonly state: () => NodeState
-  /** The nodes for a new CIB. */
+  /** The ring nodes that a replacement CIB must have, according to the nodelist and the current membership. */
   readonly members: () => readonly Member[]
+  /** Multicasts an `Edit` of `spec/cluster/edits.mu`. It is refused as stale if its base is no longer the current revision. */
   readonly revise: (edit: Rec) => Promise<{ readonly done: true } | Refused>
 }
 
 /** No attempt begins later than this after the request. */
 const retryForMs = 15_000
+/** If preparing a change blocks the event loop for longer than this, the editor pauses for this time before sending it. */
 const maxStallMs = 200
 const maxSummaryLength = 200
 
@@ -71,6 +76,7 @@ export function createEditor(
     if (result === root) return { ...unchanged, result }
     const hosts = ringMembersOf(before.cluster)
     const isListed = listedSatellites(node, state())
+    // A partial edit does not add the nodes that the CIB lacks: a node marked `unseen` is added only when it joins.
     const others = members()
       .filter(({ id }) => !before.cluster.hosts.has(id))
       .map(one => ({ ...one, unseen: true as const }))
@@ -100,18 +106,19 @@ export function createEditor(
   async function attempt(request: EditRequest): Promise<EditResult | undefined> {
     const before = configuration()
     const epoch = epochOf(before)
-    // This node's CIB may be the outdated one, so an empty change is still sent through the ring to check it.
+    // If the epochs differ, this node's CIB may be the outdated one. An empty change is sent through the ring to find that out.
     const outdated = (request.epoch ?? epoch) !== epoch
     const began = clock.now()
     const proposal = outdated ? unchanged : propose(before, request)
     if ('error' in proposal) return proposal
-    // Compiling a large CIB has delayed the token, and applying it will do so again. Let the token circulate in between.
+    // Compiling a large CIB has delayed the Totem token, and applying it will do so again. Let the token circulate in between.
     if (clock.now() - began > maxStallMs) await new Promise<void>(resolve => clock.after(maxStallMs, resolve))
     const { content, changed, undo, warnings } = proposal
     const summary = printable(request.summary).slice(0, maxSummaryLength)
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
-    // The epoch distinguishes the token from those of an earlier process, even if the clock was set back.
+    // This token is the id of the request. The epoch distinguishes it from those of an earlier process, even if the clock was set back.
     const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
+    // The lineage lists the current revision first, and then its ancestors.
     const base = before.lineage.at(0)
     const result = await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark }))
     if ('error' in result) return result.stale ? undefined : result

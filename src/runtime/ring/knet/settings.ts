@@ -52,6 +52,7 @@ export async function forEachLink<Link extends { readonly link: number }, Made>(
   return made
 }
 
+/** Resolves the host names of each link. SCTP links are left out: the check of the configuration warns about them (CF019). */
 export async function resolveKnet(knet: KnetConf, log: Log, optional = optionalLinks(knet)): Promise<KnetSettings> {
   const links = await forEachLink(
     knet.links.filter(one => !one.sctp),
@@ -69,10 +70,10 @@ export const familyOf = (address: string | undefined): 4 | 6 => (isIPv6(address 
 
 /** The MTU that every path is assumed to support (RFC 791, RFC 8200). */
 const leastMtu = { 4: 576, 6: 1280 }
-/** libknet checks its timers at this interval, so shorter configured values never took effect. */
+/** libknet checks its timers at this interval, so a shorter configured value has no effect in corosync either. */
 const minIntervalMs = 200
 
-/** `map<int, LinkOptions>` of spec/totem/knet.mu. */
+/** Builds the options of each link, by link number, as the `map<int, LinkOptions>` of spec/totem/knet.mu. */
 export function linkOptions(self: NodeId, { links, mtu }: KnetSettings): Value {
   return mapOf(
     links.map(({ link, addresses, priority, pingInterval, pingTimeout, pongCount }) => {
@@ -91,7 +92,10 @@ export function linkOptions(self: NodeId, { links, mtu }: KnetSettings): Value {
   )
 }
 
-/** Node cannot forbid fragmentation, so a probe larger than this would get through in IP fragments. */
+/**
+ * The MTU of the interface with this address, which is the upper limit of path MTU discovery. Node.js cannot set the don't-fragment bit,
+ * so a larger probe would get through in IP fragments.
+ */
 function interfaceMtu(address: string | undefined): number {
   const ethernet = 1500
   try {

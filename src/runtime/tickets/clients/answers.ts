@@ -29,7 +29,10 @@ export interface Client {
   readonly reply: (result: string, more?: { readonly text?: string; readonly leader?: NodeId }) => void
 }
 
-/** booth's codes for a `Result` of the spec. Any other is `Fail`, and the log has the cause. */
+/**
+ * booth's codes for a `Result` of the spec. Any other is `Fail`, and the log has the cause. `More` means that the request is accepted but
+ * has no result yet. `Pending` means that the election is won, but the grant is delayed because another site may still own the ticket.
+ */
 // biome-ignore format: a table of constants
 const resultCodes: Readonly<Record<string, string>> = {
   Success: '', Pending: 'Pend', Overgrant: 'Over', Idle: 'Tidl', Redirect: 'Redr',
@@ -44,6 +47,7 @@ export function createRequestHandler(
 ): (request: ClientRequest, client: Client) => Promise<void> {
   const { self, members, tickets, traffic, clock, log } = options
   const peerAt = (ip: string | null | undefined): Peer | undefined => members.find(one => one.ip === ip)
+  /** The value and time of each attribute's last change through this handler, for listings. It is lost at a restart. */
   const updated = new Map<string, { readonly value: string; readonly at: number }>()
 
   function list(): string {
@@ -75,6 +79,7 @@ export function createRequestHandler(
     return answer
   }
 
+  /** With `wait` (-w), waits for the election to end. With `commit` (-C), a won election is followed until the grant is in the CIB. */
   async function grant(request: ClientRequest, ticket: Ticket, client: Client): Promise<Answer> {
     const answer = await announced(ticket.grant(request.immediate), client)
     const own = members.find(one => one.id === self)?.ip
@@ -123,7 +128,7 @@ export function createRequestHandler(
     if (verb !== 'grant' && verb !== 'revoke') return attribute(request, ticket, client)
     const answer = await (verb === 'grant' ? grant : revoke)(request, ticket, client)
     finish(request, answer, client)
-    // A client without -w reports that it has no result yet only after the third `More`.
+    // Without -w, booth's client stops waiting only after it has received `More` three times, so two more are sent.
     if (resultCodes[answer.result] === 'More') for (const _ of [2, 3]) client.reply('More')
   }
 }

@@ -4,7 +4,8 @@ import { type Element, within } from '../../../formats/cib/xml.ts'
 import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import { idOf, membersOf } from '../../../policy/edits/tree.ts'
 
-// A copy is a `configuration` element with only the parts that depend on one ticket. Errors thrown here are meant for the operator.
+// A copy is a `configuration` element with only the parts that depend on one ticket. One site offers its copy to another, which merges it
+// into its own CIB. Errors thrown here are meant for the operator.
 
 export const sections: readonly string[] = ['resources', 'constraints', 'tags']
 
@@ -15,8 +16,8 @@ interface Selection {
 }
 
 /**
- * The resources that cannot run without the ticket, and the constraints and tags that concern only them. A restart stops a resource by
- * a temporary change, which stays at its site: after a failover it would keep the service down.
+ * Selects the resources that depend on the ticket, and the constraints and tags that concern only them. The temporary meta-attributes by
+ * which a restart command stops a resource are left out, because at another site they would keep the service down after a failover.
  */
 export function select(cib: Element, ticket: string): Selection {
   const { copy, left } = selectAsWritten(cib, ticket)
@@ -115,6 +116,10 @@ function resolver(resources: readonly Element[], tags: readonly Element[]): Reso
   return id => tops.get(id) ?? tagged.get(id) ?? []
 }
 
+/**
+ * The top-level resources that an `rsc_ticket` ties to owning the ticket or, with `not.TICKET`, to not owning it. The resources that need
+ * these through mandatory colocations or orderings are included, transitively.
+ */
 function dependents(constraints: readonly Element[], ticket: string, named: Resolver): ReadonlySet<Element> {
   const needs = constraints.filter(
     ({ name, attributes }) => name === 'rsc_ticket' && [ticket, `not.${ticket}`].includes(attributes.ticket ?? ''),
@@ -128,7 +133,7 @@ function dependents(constraints: readonly Element[], ticket: string, named: Reso
   return chosen
 }
 
-/** The second of a pair cannot run without the first. */
+/** Returns a pair of ids if the constraint keeps the second resource from running without the first. Resource sets give no pairs. */
 function mandatoryPairs({ name, attributes }: Element): (readonly [string, string])[] {
   const { score, kind = score === '0' ? 'Optional' : 'Mandatory', first, then, rsc, 'with-rsc': other } = attributes
   if (name === 'rsc_colocation' && rsc && other && /^\+?INFINITY$/.test(score ?? '')) return [[other, rsc]]
@@ -142,6 +147,7 @@ function namesNode(constraint: Element): boolean {
   )
 }
 
+/** The elements whose `id` refers to another element instead of defining an id. */
 const pointers: readonly string[] = ['resource_ref', 'obj_ref']
 
 function resourcesNamedBy(part: Element): string[] {
