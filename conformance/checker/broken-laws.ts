@@ -11,38 +11,40 @@ import { interpretMachine } from '../../src/lang/interpret/machine.ts'
 import type { TProgram } from '../../src/lang/typed.ts'
 import { machinesOf } from '../../src/specs/load.ts'
 
-/** A monitor whose laws can also be asked one by one. */
+/** A monitor of a spec. Its assertions are called laws here. A law is broken if it has a runtime error, not if it is violated. */
 export interface Laws extends AnyMachine {
-  readonly oneByOne?: (brokeOff: AssertionErrorHandler) => AnyMachine
+  /** Returns an interpreted monitor, which passes an assertion's runtime error to the handler and continues with the other assertions. */
+  readonly oneByOne?: (onError: AssertionErrorHandler) => AnyMachine
 }
 
 export function lawsOneByOne(machine: AnyMachine, program: TProgram): Laws {
   const typed = machinesOf(program).get(machine.name)
-  return typed ? { ...machine, oneByOne: brokeOff => interpretMachine(typed, program, brokeOff) } : machine
+  return typed ? { ...machine, oneByOne: onError => interpretMachine(typed, program, onError) } : machine
 }
 
-/** A law that could not be evaluated. That is a fault of Muster, and says nothing of the cluster. */
+/** An assertion that could not be evaluated. That is a bug in Muster, and implies nothing about the cluster. */
 export interface BrokenLaw {
   readonly law: string
-  /** Its place in the specs, and what could not be done there. */
+  /** The position in the spec, and the runtime error that occurred there. */
   readonly why: string
-  /** What was judged when it first happened. */
+  /** Describes the input that was being checked when the error first occurred. */
   readonly at?: string
 }
 
-/** In the place of a verdict, when nothing else rejects what was judged. */
+/** Formats the error as the reason for the verdict `undetermined`, which applies if no violation was found. */
 export function sayBroken({ law, why, at }: BrokenLaw): string {
   return `internal error in Muster: property ${law} has a runtime error at ${why}${at === undefined ? '' : `, first for ${at}`}`
 }
 
-/** Beside a verdict. */
+/** Formats the error as a coverage note, which accompanies another verdict. */
 export function noteBroken(one: BrokenLaw): string {
   return `property ${one.law}: ${sayBroken(one)}`
 }
 
 /**
- * The steps of a monitor that judges. Where a law breaks off, the others are judged all the same. Where the monitor itself
- * does, outside its laws, it knows nothing of this input: the error comes in the place of a step.
+ * Steps a monitor and collects its runtime errors, which `broken` lists. If one assertion has a runtime error, the others are still
+ * checked. If the error is outside the assertions, the monitor does not process the input, and `step` returns the error (a `Breach`).
+ * `sayAt` describes the input, and is called only for a new error.
  */
 export function stepper(laws: Laws): {
   readonly step: (
@@ -53,19 +55,20 @@ export function stepper(laws: Laws): {
   ) => Step<MachineState> | Breach
   readonly broken: () => readonly BrokenLaw[]
 } {
+  // `laws.quick` is equivalent to `laws.step`, but faster.
   const quick = laws.quick ?? laws.step
   const broken = new Map<string, BrokenLaw>()
   let at: (() => string) | undefined
-  let slow: AnyMachine | undefined
+  let interpreted: AnyMachine | undefined
 
   const note: AssertionErrorHandler = (law, { message }) => {
     const name = `${law} ${message}`
     if (!broken.has(name)) broken.set(name, { law, why: message, ...(at && { at: at() }) })
   }
-  /** Most steps are whole: only the others are taken by the text of the laws, which is slow. */
+  /** Repeats a step in the interpreter. That is slow, so it is done only after a runtime error. */
   function separately(context: Context<unknown>, state: MachineState, input: Input): Step<MachineState> | undefined {
-    slow ??= laws.oneByOne?.(note)
-    return slow?.step(context, state, input)
+    interpreted ??= laws.oneByOne?.(note)
+    return interpreted?.step(context, state, input)
   }
 
   return {

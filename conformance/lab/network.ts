@@ -51,6 +51,7 @@ export class Network {
       [link],
     )
   }
+  /** Removes all cuts. The rules of `loss`, `drop` and `once` remain. */
   heal(): void {
     this.#cut([])
   }
@@ -73,7 +74,7 @@ export class Network {
     this.#tables(...rule, '-m', 'recent', '--name', 'once', '--rcheck', '-j', 'DROP')
     this.#tables(...rule, '-m', 'recent', '--name', 'once', '--set')
   }
-  /** How many packets a node has sent. */
+  /** Returns how many packets a node has sent on link 0. */
   sent(node: number): number {
     const counter = '/sys/class/net/eth0/statistics/tx_packets'
     return Number(runIn(this.of(node), 'cat', counter))

@@ -25,10 +25,12 @@ export interface Setup {
   readonly quorum?: readonly string[]
   readonly votes?: ReadonlyMap<number, number>
 }
-/** `token` is in milliseconds, `debug` turns on corosync's debug log, and `views` names the Muster nodes' group with views. */
 export interface RingOptions extends Setup, Partial<Omit<MusterOptions, 'views'>> {
+  /** The token timeout in milliseconds. */
   readonly token?: number
+  /** The name of a process group with virtual synchrony (`--views`), in which all Muster nodes take part. */
   readonly views?: string
+  /** Turns on corosync's debug log. */
   readonly debug?: boolean
   /** Without it the ring uses udpu. */
   readonly knet?: KnetSetup | undefined
@@ -61,10 +63,11 @@ export class Ring {
   readonly #keyfile: string
   #knet: KnetSetup | undefined
   #setup: Setup = {}
-  #groups: readonly (readonly number[])[]
-  /** The number of node views that have been compared. */
+  #partitions: readonly (readonly number[])[]
+  /** The number of times that `settled` has queried a node's quorum status. Suites report it as a statistic. */
   looks = 0
 
+  /** `real` lists the ids of the nodes that run corosync, and `muster` those of the nodes that run Muster. */
   constructor(
     real: readonly number[],
     muster: readonly number[],
@@ -80,7 +83,7 @@ export class Ring {
     }: RingOptions = {},
   ) {
     const all = [...real, ...muster].sort((a, b) => a - b)
-    this.#groups = [all]
+    this.#partitions = [all]
     this.#network = new Network(all, knet?.links)
     this.#folder = mkdtempSync(path.join(os.tmpdir(), 'muster-live-'))
     const folder = this.#folder
@@ -134,11 +137,11 @@ export class Ring {
     return this.members.get(node) as Member
   }
   split(...groups: readonly (readonly number[])[]): void {
-    this.#groups = groups
+    this.#partitions = groups
     this.#network.split(groups)
   }
   heal(): void {
-    this.#groups = [[...this.members.keys()]]
+    this.#partitions = [[...this.members.keys()]]
     this.#network.heal()
     this.#network.loss(0)
   }
@@ -156,7 +159,7 @@ export class Ring {
   parted(): Promise<ReadonlyMap<number, QuorumView>> {
     const observe = async (): Promise<ReadonlyMap<number, QuorumView>> => {
       const seen = new Map<number, QuorumView>()
-      for (const group of this.#groups)
+      for (const group of this.#partitions)
         for (const node of group) {
           const one = await this.of(node).see()
           const side = group.filter(other => this.of(other).up()).sort((a, b) => a - b)
@@ -180,8 +183,8 @@ export class Ring {
   }
 
   /**
-   * Waits until the membership of each running node is its partition, and all nodes of a partition show the same ring and votes. After the
-   * timeout, returns the differences and the end of each node's log.
+   * Waits until the membership of each running node is its partition, and all nodes of a partition show the same ring and votes. Returns
+   * an empty list then, or the differences and the end of each node's log after the timeout. The `paused` nodes count as not running.
    */
   async settled(paused: ReadonlySet<number> = new Set()): Promise<string[]> {
     const found = await until(
@@ -204,7 +207,7 @@ export class Ring {
 
   async #differences(paused: ReadonlySet<number>): Promise<string[]> {
     const found: string[] = []
-    for (const group of this.#groups) {
+    for (const group of this.#partitions) {
       const here = group.filter(node => this.of(node).up() && !paused.has(node)).sort((a, b) => a - b)
       const seen: (QuorumView | undefined)[] = []
       for (const node of here) seen.push(await this.of(node).see())

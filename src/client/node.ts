@@ -4,7 +4,7 @@ import { connectTrusted } from '../os/trust.ts'
 import { GroupError, readLine } from './connection.ts'
 
 export interface NodeOptions {
-  /** The control socket of a running node or satellite. */
+  /** The control socket of a running ring node, or of a satellite, which is a node outside the ring. */
   readonly socket: string
 }
 
@@ -14,14 +14,17 @@ export interface ListedNode {
 }
 
 export interface NodeLists {
-  /** `member` is true for the nodes of the latest ring that this node or satellite knows. */
+  /** The configured ring nodes, and any other current members. `member` is true for those in the latest ring that is known here. */
   readonly ring: readonly (ListedNode & { readonly member: boolean })[]
-  /** All configured satellites, whether they have a parent or not. */
+  /** All configured satellites, whether or not they are attached to a ring node. */
   readonly satellites: readonly ListedNode[]
 }
 
 export interface ShutdownOptions extends NodeOptions {
-  /** `vetoable` (the default): trackers can veto. `regardless`: they are asked but cannot veto. `immediate`: they are not asked. */
+  /**
+   * With `vetoable`, the default, the clients that called `trackShutdown` can veto. With `regardless` they are asked but cannot veto, and
+   * with `immediate` they are not asked.
+   */
   readonly mode?: 'vetoable' | 'regardless' | 'immediate'
 }
 
@@ -37,7 +40,7 @@ export interface ShutdownTracker {
 }
 
 export function listNodes({ socket }: NodeOptions): Promise<NodeLists> {
-  return once(socket, { do: 'nodes' })
+  return askOnce(socket, { do: 'nodes' })
 }
 
 /** The keys of cmap that begin with `prefix`. Only a satellite has `runtime.satellite`. */
@@ -45,12 +48,12 @@ export async function readKeys({
   socket,
   prefix = '',
 }: NodeOptions & { readonly prefix?: string }): Promise<Readonly<Record<string, string | number>>> {
-  return (await once<{ readonly keys: Record<string, string | number> }>(socket, { do: 'cmap', prefix })).keys
+  return (await askOnce<{ readonly keys: Record<string, string | number> }>(socket, { do: 'cmap', prefix })).keys
 }
 
 /** As corosync_cfg_try_shutdown(3). Resolves when the node begins to stop; rejects after a veto. */
 export async function shutDown({ socket, mode }: ShutdownOptions): Promise<void> {
-  await once(socket, { do: 'shutdown', mode })
+  await askOnce(socket, { do: 'shutdown', mode })
 }
 
 /** Registers `onShutdown` to be asked before `shutDown` or `corosync-cfgtool -H` stops the node. A Unix signal bypasses it. */
@@ -75,12 +78,13 @@ interface Answered {
   readonly closed: Promise<void>
 }
 
-async function once<T>(path: string, asked: object): Promise<T> {
+async function askOnce<T>(path: string, asked: object): Promise<T> {
   const { answer, socket } = await request(path, asked, () => undefined)
   socket.destroy()
   return answer as T
 }
 
+/** Sends a request as a line of JSON. The first line without `event` is the answer. Lines with `event` are passed to `onEvent`. */
 function request(path: string, asked: object, onEvent: (line: Line, socket: Socket) => void): Promise<Answered> {
   return new Promise((resolve, reject) => {
     let answered = false

@@ -1,10 +1,13 @@
 import type { Dropped, Slow } from './events.ts'
 
-/** Identifies a view uniquely, on all nodes. Within a lineage, generations only increase. */
+// The events of a process group with virtual synchrony. Whenever a ring is installed, or a process joins or leaves, the nodes report their
+// state to each other. This *exchange* decides whether a view is installed, and which processes are evicted.
+
+/** Identifies a view uniquely, on all nodes. A lineage is a sequence of views that continue one application state. */
 export interface ViewName {
   /** An id to store and compare. It names the ring (representative in decimal) and the exchange in which it began: `1.2c/0`. */
   readonly lineage: string
-  /** From 1. */
+  /** The view's number in its lineage. It starts at 1 and only increases. */
   readonly generation: number
 }
 
@@ -12,9 +15,9 @@ export interface ViewName {
 export interface Stamp {
   /** As corosync writes it: representative and sequence, both in hexadecimal. */
   readonly ring: string
-  /** The exchange within the ring: a process may come or go without a new ring. */
+  /** The number of the exchange within the ring. A ring can have several, since a process may join or leave without a new ring. */
   readonly round: number
-  /** From 1 in each exchange. */
+  /** The event's sequence number, which starts at 1 in each exchange. */
   readonly position: number
 }
 
@@ -34,7 +37,7 @@ export interface NodesChanged extends Stamped {
   readonly members: readonly number[]
 }
 
-/** Whether the participating nodes have quorum on this ring. */
+/** Whether this ring is quorate. If `--view-nodes` lists the nodes that take part, the ring must also contain a majority of them. */
 export interface QuorumTold extends Stamped {
   readonly event: 'quorum'
   readonly quorate: boolean
@@ -53,9 +56,13 @@ export interface ViewInstalled extends Stamped {
 }
 
 /**
- * No view can be opened, because of `no-quorum`; `several-dirty`: several partitions have state, and not exactly one of them kept quorum
- * throughout; `behind`: a process remembers a later view than the processes with state; `unfenced`: two nodes may each act alone, and
- * neither is confirmed as fenced; or `nobody`: the group is empty.
+ * No view can be opened, for one of these reasons:
+ *
+ * - `no-quorum`: the partition is inquorate.
+ * - `several-dirty`: several former partitions have application state (are dirty), and not exactly one of them kept quorum throughout.
+ * - `behind`: a node remembers a later view than the processes with state.
+ * - `unfenced`: both nodes could be quorate alone, as with `two_node`, and the absent one is not confirmed as fenced.
+ * - `nobody`: the group is empty.
  */
 export interface Blocked extends Stamped {
   readonly event: 'blocked'
@@ -63,8 +70,11 @@ export interface Blocked extends Stamped {
 }
 
 /**
- * The view `by` continues without this process, which must discard its state and may then join again. `behind`: the others continued
- * while it was away; `not-steady`: they kept quorum throughout, and it did not; `not-named`: another partition was named.
+ * The view `by` continues without this process, which must discard its state and may then join again. The reasons are:
+ *
+ * - `behind`: the others reached a later view while this process was away.
+ * - `not-steady`: the others kept quorum throughout, and this process did not.
+ * - `not-named`: an administrator or fencer chose another partition to continue, with the request `view-name`.
  */
 export interface Evicted extends Stamped {
   readonly event: 'evicted'
@@ -81,7 +91,7 @@ export interface ViewMessage {
   readonly body: Uint8Array
 }
 
-/** This many of the client's messages, all that were not yet delivered to it, were not sent and never will be. */
+/** The process was evicted or has left, so its messages that were not yet delivered back to it are discarded. `count` is their number. */
 export interface Unsent {
   readonly event: 'unsent'
   readonly count: number

@@ -2,7 +2,7 @@ import type { Severity } from '../lang/tree.ts'
 import { wrapped } from './check-text.ts'
 import { plain, scriptJson, xml } from './escape.ts'
 
-/** The findings for each combination of votequorum options and cluster size. */
+/** The findings, which are the violated properties, for each combination of votequorum options and cluster size. */
 export interface Matrix {
   /** The maximum number of faults in the search. */
   readonly faults: number
@@ -27,8 +27,10 @@ export interface MatrixRow {
     /** The minimum number of faults that leads to the finding. `needs` describes them. */
     readonly faults: number
     readonly needs: string
+    /** The steps of the shortest counterexample. */
     readonly schedule: readonly {
       readonly text: string
+      /** The memberships after the step, each with its quorum state. */
       readonly views: readonly string[]
       /** The status that each node would report. */
       readonly nodes: readonly string[]
@@ -42,8 +44,8 @@ export function columnsOf({ columns, rows }: Matrix): readonly { name: string; s
   const found = rows.flatMap(row => row.findings)
   const refused = found.find(one => one.property === 'refused')
   const all = refused ? [{ name: 'refused', severity: refused.severity, meaning: 'corosync does not start.' }] : []
-  const met = columns.filter(({ name }) => found.some(one => one.property === name))
-  return [...all, ...met].sort((a, b) => ranks.indexOf(a.severity) - ranks.indexOf(b.severity))
+  const withFindings = columns.filter(({ name }) => found.some(one => one.property === name))
+  return [...all, ...withFindings].sort((a, b) => ranks.indexOf(a.severity) - ranks.indexOf(b.severity))
 }
 
 /** The text of a cell: the minimum number of faults, a dot if there is no finding, or a question mark if it is undecided. */
@@ -58,10 +60,10 @@ const short: Readonly<Record<string, string>> = {
   last_man_standing: 'l',
   auto_tie_breaker: 'a',
 }
-/** The letters for the quorum device, which share the last position. */
+/** The letters for the algorithms of the quorum device. A row has at most one, which is the last letter in the column `opts`. */
 const devices: Readonly<Record<string, string>> = { 'qdevice: ffsplit': 'f', 'qdevice: lms': 'm' }
 
-/** Whether corosync refuses to start with this row. With a quorum device, that does not depend on the cluster size. */
+/** Whether corosync refuses to start with this row's configuration. */
 function isRefused({ findings }: MatrixRow): boolean {
   return findings.some(one => one.property === 'refused')
 }
@@ -69,11 +71,14 @@ function hasDevice({ options }: MatrixRow): boolean {
   return options.some(name => name in devices)
 }
 
-/** The table as text, with one line per cluster size and choice of options. Refused rows with a quorum device are omitted. */
+/**
+ * The table as text, with one line per cluster size and choice of options. Refused rows with a quorum device are omitted: their refusal
+ * does not depend on the cluster size, so one sentence above the table covers them.
+ */
 export function matrixText(matrix: Matrix): string {
   const columns = columnsOf(matrix)
   const letters = [...Object.entries(short), ...Object.entries(devices)].map(([name, letter]) => `${letter} ${name}`)
-  const legend = columns.map(({ name, severity, meaning }, i) => `  ${key(i)}  ${severity} ${name}: ${meaning}`)
+  const legend = columns.map(({ name, severity, meaning }, i) => `  ${letterOf(i)}  ${severity} ${name}: ${meaning}`)
   const shown = matrix.rows.filter(row => !hasDevice(row) || !isRefused(row))
   const lines = shown.map(row => {
     const options = Object.entries(short).map(([name, letter]) => (row.options.includes(name) ? letter : '-'))
@@ -93,14 +98,14 @@ export function matrixText(matrix: Matrix): string {
     '',
     ...legend.flatMap(line => wrapped(line, 5)),
     '',
-    `  nodes  opts    ${columns.map((_, i) => key(i).padStart(2)).join(' ')}`,
+    `  nodes  opts    ${columns.map((_, i) => letterOf(i).padStart(2)).join(' ')}`,
     ...lines,
   ]
     .map(line => `${line.trimEnd()}\n`)
     .join('')
 }
 
-function key(i: number): string {
+function letterOf(i: number): string {
   return String.fromCharCode(65 + i)
 }
 

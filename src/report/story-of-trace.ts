@@ -4,23 +4,24 @@ import type { Json } from '../trace/values.ts'
 import { withoutCib } from '../trace/without-cib.ts'
 import type { NodeSnapshot, Story, StoryStep } from './story.ts'
 
-/** Converts an ordered list of trace events to a story. `headers` describe the process starts that recorded them. */
+/** Converts ordered trace events to a `Story`, which is a space-time diagram. `headers` describe the process starts that recorded them. */
 export function storyOfTrace(title: string, headers: readonly Header[], events: readonly Event[]): Story {
   const nodes = [...new Set(headers.map(one => one.node))].sort((a, b) => a - b)
   const indexOf = (id: number) => nodes.indexOf(id)
-  const pictures: NodeSnapshot[] = nodes.map(() => ({ up: false, phase: '', fields: {} }))
+  const snapshots: NodeSnapshot[] = nodes.map(() => ({ up: false, phase: '', fields: {} }))
   /** The current field values of each node, in the trace's JSON encoding. */
   const values = nodes.map(() => new Map<string, Json>())
   /** The steps that sent each message in flight, keyed by sender, receiver and content. */
   const inFlight = new Map<string, number[]>()
+  // This machine carries the controllers' messages. Their CIB texts are ciphertext or may contain passwords, so they are redacted.
   const hasCib = headers.some(({ machines }) => machines.some(one => one.name === 'ControllerWords'))
   const steps = events.map((recorded, i): StoryStep => {
     const event = hasCib ? withoutCib(recorded) : recorded
     const at = indexOf(event.node)
     const { input } = event
-    const before = pictures[at] as NodeSnapshot
+    const before = snapshots[at] as NodeSnapshot
     const after = snapshotAfter(before, event, values[at] as Map<string, Json>)
-    pictures[at] = after
+    snapshots[at] = after
     const takes = input.kind === 'message' ? takeMessage(inFlight, indexOf(input.from), at, input.message) : undefined
     const sends = event.effects.flatMap(effect =>
       effect.kind === 'send' ? effect.to.map(to => ({ to: indexOf(to), name: textOf(effect.message) })) : [],
@@ -69,12 +70,14 @@ function inputText({ input, effects }: Event): string {
   }
 }
 
+/** Matches a received message with the oldest send of equal content that is in flight. `sent` is -1 if the events have no such send. */
 function takeMessage(inFlight: Map<string, number[]>, from: number, to: number, message: unknown): StoryStep['takes'] {
   const text = textOf(message)
   const known = inFlight.get(`${from} ${to} ${text}`) ?? []
   return { sent: known.shift() ?? -1, from, to, name: text }
 }
 
+/** Applies an event's recorded changes, which may be deltas of maps and lists, to `values`, and returns the node's new snapshot. */
 function snapshotAfter(before: NodeSnapshot, { input, changed }: Event, values: Map<string, Json>): NodeSnapshot {
   if (input.kind === 'start') values.clear()
   const fields: Record<string, string> = { ...(input.kind === 'start' ? {} : before.fields) }

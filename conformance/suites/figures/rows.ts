@@ -5,11 +5,14 @@ import { type Agent, activeCount, fencingToStart, workload } from './workload.ts
 
 export type Report = (figure: string, value: number) => void
 
-/** A benchmark, which starts with three idle nodes and a fence device. */
+/** A benchmark of Muster or Pacemaker, which reports one or more figures. It starts with three idle nodes and a fence device. */
 export type Row = (cluster: Cluster, report: Report) => Promise<void>
 
 const idleSeconds = Number(process.env.MUSTER_IDLE_SECONDS ?? 60)
-/** A real device takes seconds. With 0, the figure is how long the peers of the fencing node need for their own transition graphs. */
+/**
+ * The latency of the fence device. A real device takes seconds, during which the other nodes compute their own transition graphs. With 0,
+ * the figure "fencing done to first start" measures that computation.
+ */
 const fenceMs = Number(process.env.MUSTER_FENCE_MS ?? 1000)
 const timeoutSeconds = 1800
 
@@ -29,7 +32,7 @@ export async function start(cluster: Cluster, report: Report): Promise<void> {
   report('400: fencing done to first start, ms', fencingToStart(cluster.lab))
 }
 
-/** Starts 5,000, changes one, and loses a node, which returns after it has missed a change. */
+/** Starts 5,000 resources and changes a cluster property. A node then loses power, misses another change, and rejoins. */
 export async function large(cluster: Cluster, report: Report): Promise<void> {
   const { first, last, hosts, lab } = cluster
   const count = Number(process.env.MUSTER_RESOURCES ?? 5000)
@@ -44,7 +47,7 @@ export async function large(cluster: Cluster, report: Report): Promise<void> {
   await started(cluster, report, count, 'Light')
   // The minimum of three runs is reported, since monitors and the CIB copy that is written once a minute add noise.
   const changes: Usage[] = []
-  // Nodes read the XML of a large CIB after they have acknowledged it.
+  // Each measurement lasts a second longer than the change, since nodes parse the XML of a large CIB only after acknowledging it.
   for (const value of ['first', 'second', 'third'])
     changes.push(await usedDuring(hosts, () => change(value).then(() => sleep(1000))))
   const least = (name: keyof Usage): number => Math.min(...changes.map(one => one[name]))

@@ -23,6 +23,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   },
   'a checkpoint goes from one process to three ranks, to two, and to one process': async folder => {
     const file = path.join(folder, 'search')
+    // With 0 ranks, the command runs as a single process without mpirun.
     for (const [i, ranks] of [0, 3, 2].entries()) {
       const args = ['check', 'TwoPhase7', '--max-states', `${(i + 1) * 50_000}`, '--checkpoint', file]
       assert.equal((await muster([...args, ...(i > 0 ? ['--resume', file] : [])], { ranks })).code, 2)
@@ -43,6 +44,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   'a signal ends all ranks': async folder => {
     const { code, stdout } = await muster(['check', committing(folder, 11)], {
       ranks: 2,
+      // At the first progress line, mpirun forwards the signal to the ranks, which treat it like Ctrl-C.
       underWay: launcher => launcher.kill('SIGUSR2'),
     })
     assert.match(stdout, /incomplete[\s\S]*limit of Ctrl-C/)
@@ -72,13 +74,16 @@ const scenarios: Readonly<Record<string, Scenario>> = {
     assert.match(stderr, /cannot load .* \(openmpi-bin/)
     assert.equal(code, 4)
   },
+  // The ranks share the runs of a random simulation.
   walks: () => sameResult(3, 'simulate Raft3211 SnapshotUnordered --seed 1 --runs 24'),
 }
 
 const nightly: Readonly<Record<string, Scenario>> = {
   'larger searches': () => sameResult(3, 'check Raft3300 TwoPhase8 Evs2Split TwoCrash'),
   'rows of the table': () => sameResult(2, 'check --matrix --nodes 1 --faults 0 --search-only --workers 1'),
+  // `--candidates` lists, by cause, the histories that end in split brain or in disagreement on quorum.
   candidates: () => sameResult(3, 'check --matrix --candidates --nodes 2 --faults 1'),
+  // `Steps` is a simulation of Totem with random faults.
   drills: () => sameResult(2, 'simulate Steps --seed 1 --runs 5'),
   mutants: () => sameResult(2, 'mutate Manager --sample 4'),
 }

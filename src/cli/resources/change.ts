@@ -10,6 +10,7 @@ import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachab
 import { loadCib } from '../shared/load-cib.ts'
 import { fencedText, watchFencing } from './fenced.ts'
 
+/** The exit codes. `unmet` means that `--wait` did not see the change take effect, and `nobody` that no node answers. */
 export const codes = { done: 0, refused: 1, inquorate: 2, unmet: 3, misuse: 4, nobody: 4 }
 
 export interface ChangeOptions {
@@ -39,6 +40,7 @@ export interface Change {
 
 export interface ChangeResult {
   readonly done: true
+  /** The epoch of the CIB after the change. */
   readonly epoch?: number
   readonly warnings?: readonly string[]
 }
@@ -92,7 +94,10 @@ function withoutPosition(line: string): string {
   return line.replace(/^\d+:\d+: /, '')
 }
 
-/** Reports the mistakes that can be found without the cluster's CIB, with line and column. */
+/**
+ * Reads a CIB file and returns its text. It prints the mistakes that can be found without the cluster's CIB, with line and column. If the
+ * file is invalid, it throws a `Misuse` with no message, since the reasons have been printed.
+ */
 export async function checkedCib(file: string): Promise<string> {
   const { findings, cluster, text } = await loadCib(file, [], { previous: 'unknown' }, 'exact')
   process.stderr.write(findings)
@@ -107,7 +112,7 @@ export function requireQuorum(live: Element): void {
 export const timeoutMsOf = ({ timeout }: ChangeOptions): number =>
   timeout === undefined ? defaultWaitMs : timeout * 1000
 
-/** Makes a change, or predicts it, and prints the result. */
+/** Makes a change, or predicts it with `--dry-run`. Prints the result and returns the exit code. `node` sends requests to the daemon. */
 export async function carryOut(node: Ask, change: Change, options: ChangeOptions): Promise<number> {
   if (options.dryRun) {
     const live = await liveCib(node)

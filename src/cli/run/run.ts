@@ -29,19 +29,24 @@ export interface Options {
   readonly seed?: number
   readonly runs?: number
   readonly maxSeconds?: number
+  /** The simulation sends the signals of the model's operator even if there is an app. */
   readonly operator?: boolean
 }
 
-/** Milliseconds. */
+/** How long the app may keep the process alive after the node has ended. */
 const exitGraceMs = 2000
 
-/** Exit codes: 0 the node was stopped or no violation was found, 1 it halted or one was found, 2 runs ended early, 4 misuse. */
+/**
+ * Runs one node of a model on the real network, or all of its nodes in a simulation. The exit code is 0 if the node was stopped or no
+ * violation was found, and 1 if the node halted on an error or a violation was found. It is 2 if simulation runs ended early because they
+ * had too many events per simulated second (`flooded`), and 4 for misuse.
+ */
 export async function run(name: string, options: Options): Promise<number> {
   try {
-    const own = options.app === undefined ? {} : await importApp(options.app)
-    const model = await loadModel(name, { ...own, spec: options.spec })
-    if (options.simulate) return await simulated(model, own, options)
-    if (options.node !== undefined) return await real(model, options.node, own, options)
+    const appModule = options.app === undefined ? {} : await importApp(options.app)
+    const model = await loadModel(name, { ...appModule, spec: options.spec })
+    if (options.simulate) return await simulated(model, appModule, options)
+    if (options.node !== undefined) return await real(model, options.node, appModule, options)
     const nodes = model.nodes.map(({ id, group }) => (group === 'nodes' ? id : `${id} (${group})`))
     throw new SetupError(`select a node of ${name} with --node (${nodes.join(', ')}), or run all with --simulate`)
   } catch (error) {
@@ -51,8 +56,8 @@ export async function run(name: string, options: Options): Promise<number> {
   }
 }
 
-async function simulated(model: Model, own: AppModule, options: Options): Promise<number> {
-  const { report, ...result } = await simulate(model, { ...options, ...own, app: own.app })
+async function simulated(model: Model, appModule: AppModule, options: Options): Promise<number> {
+  const { report, ...result } = await simulate(model, { ...options, ...appModule, app: appModule.app })
   const { found } = result
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
   else process.stdout.write(found ? `${report}  reproduce: ${repeatCommand(model, found.seed, options)}\n` : report)
@@ -67,24 +72,26 @@ function repeatCommand({ name }: Model, seed: number, { spec, app, duration, ope
   return `muster run ${name} --simulate ${operator ? '--operator ' : ''}${flags.join(' ')}`
 }
 
-async function real(model: Model, id: number, own: AppModule, options: Options): Promise<number> {
+async function real(model: Model, id: number, appModule: AppModule, options: Options): Promise<number> {
+  // This installs the model's extern functions, which are global to the process.
   const linked = activate(model)
   const { machines } = nodeOf(linked, id).stack
   const accepted = byName(machines.flatMap(machine => machine.hears))
-  const inner = [...accepted.keys(), linked.closed.world.views?.multicast.name]
-  const outputs = byName(machines.flatMap(machine => machine.emits).filter(shape => !inner.includes(shape.name)))
-  const first = (options.signal ?? []).map(text => givenSignal(accepted, text))
+  // Signals that another machine of the stack or the view layer consumes are not printed.
+  const consumed = [...accepted.keys(), linked.closed.world.views?.multicast.name]
+  const outputs = byName(machines.flatMap(machine => machine.emits).filter(shape => !consumed.includes(shape.name)))
+  const initialSignals = (options.signal ?? []).map(text => givenSignal(accepted, text))
   const log = logger(id, `node ${id}`, options.json === true)
   const node = await runNode(model, {
     ...options,
     node: id,
     addresses: options.address,
-    migrate: own.migrate,
+    migrate: appModule.migrate,
     log: text => log('runtime', text),
     app: node => {
       for (const [kind, shape] of outputs) node.on(kind, signal => process.stdout.write(`${textOf(shape, signal)}\n`))
-      for (const signal of first) node.signal({ ...signal })
-      return own.app?.(node)
+      for (const signal of initialSignals) node.signal({ ...signal })
+      return appModule.app?.(node)
     },
   })
   const stop = () => void node.stop()
@@ -98,7 +105,7 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   const code = await untilEnded({ stop, ended: node.ended.then(() => 'stopped' as const, halted) }, log)
   process.stdin.destroy()
   // Handles that the app left open must not keep the process alive after the node has ended.
-  if (own.app) setTimeout(() => process.exit(code), exitGraceMs).unref()
+  if (appModule.app) setTimeout(() => process.exit(code), exitGraceMs).unref()
   return code
 }
 

@@ -2,16 +2,19 @@ import type { Random } from '../../core/random.ts'
 import type { Fault } from './schedule.ts'
 import { arbitrator, namesIn, type Setup } from './setup.ts'
 
-// Sequences of commands and faults that independent draws hardly ever produce. The other faults of a seed interrupt them.
+// Scripted sequences of commands and faults for clusters with booth or satellites. Faults that are drawn one at a time hardly ever form
+// these sequences. Such faults are added to the same schedule, so they may interrupt a sequence.
 
-/** In most draws, `primary` is the site that gets the first grant. */
+/** The node names of both sites. In most draws, `primary` is the site that is granted the ticket first. */
 interface Sites {
   readonly primary: readonly string[]
   readonly backup: readonly string[]
 }
 type Sequence = (r: Random, at: number, sites: Sites) => Fault[]
 
+/** Selects a site's first node, which stands for its booth member. */
 const member = (names: readonly string[]): readonly string[] => names.slice(0, 1)
+/** Draws the duration of a fault. A fault without `ms` lasts until the repair phase of the run. */
 const lasting = (r: Random): Pick<Fault, 'ms'> => (r.chance(0.5) ? {} : { ms: r.between(20_000, 70_000) })
 
 /** The operator enables maintenance, and shuts down the nodes and the booth member. */
@@ -36,7 +39,7 @@ const rebootWithoutNodes: Sequence = (r, at, { primary }) => {
 
 const shutdown: Sequence = (r, at, { primary }) => [{ at, kind: 'sigterm', unit: 'node', on: primary, ...lasting(r) }]
 
-/** A member is down or partitioned during a revoke, a grant or both. The new owner may then lose power. */
+/** A booth member is down or partitioned while the ticket `shop` is revoked, granted or both. The new owner may then lose power. */
 const missedCommands: Sequence = (r, at, { primary, backup }) => {
   const away = r.pick([member(backup), [arbitrator]])
   const owner = member(r.pick([primary, primary, backup]))
@@ -50,7 +53,10 @@ const missedCommands: Sequence = (r, at, { primary, backup }) => {
   ]
 }
 
-/** The ticket's resource is edited or restarted, and its site may lose power meanwhile. */
+/**
+ * The resource `shop`, which depends on the ticket of that name, is edited or restarted, and its site may lose power meanwhile. This tests
+ * `booth.replicated`, with which the ticket's owner sends each configuration change of such a resource to the other site.
+ */
 const changeReplicated: Sequence = (r, at, { primary }) => {
   const on = [r.pick(primary)]
   const delay = (): number => r.between(3000, 8000)
@@ -75,7 +81,7 @@ export function drawSiteFaults(r: Random, { booth, sites }: Setup, duration: num
   return [...outages, ...(booth.replicated ? draw(changeReplicated) : [])]
 }
 
-/** All parents but one are drained, and that one fails. */
+/** A parent is a ring node to which satellites attach. All parents but one are drained of their satellites, and that one then fails. */
 export function drawDrains(r: Random, { satellites, sites }: Setup, duration: number): Fault[] {
   const parents = sites.slice(0, 1).flatMap(namesIn)
   if (!satellites || parents.length < 2 || r.chance(0.5)) return []

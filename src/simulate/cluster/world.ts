@@ -10,14 +10,14 @@ import { createDisk, type Disk } from './disk.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
 import { arbitrator, firstSatellite, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
 
-/** The ground truth of one run. */
+/** The true state of the simulated machines in one run, as opposed to the state that the daemons believe them to have. */
 export interface World {
   readonly setup: Setup
   readonly clock: SimClock
   readonly net: SimNet
   readonly sites: readonly Site[]
   readonly machines: readonly Machine[]
-  /** Satellites are not in `machines`. A satellite has a site only if it runs that site's resources. */
+  /** The nodes outside the ring. They are not in `machines`. A satellite has a site only if it runs that site's resources. */
   readonly satellites: readonly Machine[]
   /** The faults that are currently active. */
   readonly faults: Set<Fault>
@@ -46,7 +46,9 @@ export interface Machine {
   /** The arbitrator has no site, and its `nodeid` is 0. */
   readonly site: Site | undefined
   readonly nodeid: NodeId
+  /** The daemons that start at boot. A floating booth member is not among them, since it runs as a cluster resource. */
   readonly units: readonly Unit[]
+  /** The machine's own random number generator. */
   readonly r: Random
   readonly disk: Disk
   /** The speed of its clocks relative to true time. */
@@ -54,9 +56,13 @@ export interface Machine {
   readonly processes: Map<Unit, Process>
   /** The active resources. They survive the exit of the daemon, but not a power loss. */
   readonly resources: Map<string, Instance>
-  /** The `definitionOf` that each OCF resource was started with. A probe with another definition removes the entry. */
+  /**
+   * For each OCF resource, the serial number of the CIB change that defined the agent and parameters of its start (see `definitionOf`).
+   * The stop must use the same definition. A probe with another definition removes the entry, so that the stop is not checked.
+   */
   readonly definitions: Map<string, number>
   readonly agents: Set<RunningAgent>
+  /** The power supplies that a fence device has switched off. The machine loses power when both are off. */
   readonly switchedOff: Set<Supply>
   /** The earliest time for the machine to boot, and for each daemon to start. */
   readonly notBefore: Record<Unit | 'boot', number>
@@ -92,9 +98,11 @@ export interface Process {
   stopped?: (() => void)[] | undefined
   /** The process has received SIGTERM. */
   terminating?: true
+  /** Present once the daemon has finished starting. */
   daemon?: Daemon
   /** Absent while the process runs, and if it was killed. */
   exit?: Exit
+  /** The runtime that executes the daemon's state machines. */
   host?: Host
   control?: ControlHandlers | undefined
   receive?: ((datagram: Datagram) => void) | undefined
@@ -110,6 +118,7 @@ export interface Datagram extends Named {
 
 interface Observer {
   readonly power?: (machine: Machine) => void
+  /** A resource became active or inactive. If `promoted` is true, `active` instead says whether it gained or lost the promoted role. */
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
   /** Receives the actions of agents, as signals of `spec/cluster/properties.mu`. */
   readonly agent?: (machine: Machine, signal: object) => void

@@ -11,7 +11,7 @@ import type { Lines } from './lines.ts'
 import { named, required, Unreadable } from './values.ts'
 import { loggedFields, type Vocabulary, vocabularyOf } from './vocabulary.ts'
 
-/** The role of a traced node in a model. */
+/** The role of a traced node in a model: its group of nodes, and the names of messages, signals, timers and fields in its stack. */
 export interface Role {
   readonly group: TGroup
   readonly vocabulary: Vocabulary
@@ -19,12 +19,12 @@ export interface Role {
   readonly configured: (start: Entry) => Node
 }
 
-/** For each node, one line for each distinct pair of event and name. */
+/** For each node, one trace line for each distinct pair of event kind and name. The samples are used to infer the model and groups. */
 type Samples = ReadonlyMap<NodeId, readonly Entry[]>
 
 export function samplesOf({ entries }: Lines): Samples {
   const sample = (all: readonly Entry[]) => [...new Map(all.map(one => [`${one.event} ${one.name}`, one])).values()]
-  // No spec has this many names, and the replay reports the first unknown one.
+  // The limit loses nothing: no spec has 500 names, so a longer sample has an unknown name, which the replay reports.
   return new Map([...entries].map(([node, all]) => [node, sample(all).slice(0, 500)]))
 }
 
@@ -36,15 +36,18 @@ function unknownTo(vocabulary: Vocabulary, lines: readonly Entry[]): number {
   return lines.filter(({ event, name }) => name !== '' && !named(vocabulary[event as 'send'], name)).length
 }
 
-/** The models that know most of the names in the lines, the likeliest first; none if no name is known. */
+/**
+ * Returns the models that leave the fewest names of the trace undeclared, or none if no model declares any of them. A model that expects a
+ * violation loses a tie. The models whose node ids best match those of the trace come first.
+ */
 export function likelyModels(models: readonly TModel[], samples: Samples, specs: Specs): TModel[] {
   const rated = models.map(model => {
     const vocabulary = model.groups.map(group => groupVocabulary(group, specs))
     const unknown = [...samples.values()].map(lines => Math.min(...vocabulary.map(one => unknownTo(one, lines))))
     const ids = model.groups.flatMap(idsIn)
-    const strangers = [...samples.keys()].filter(node => !ids.includes(node)).length
+    const extraNodes = [...samples.keys()].filter(node => !ids.includes(node)).length
     const rank = unknown.reduce((sum, one) => sum + one, expectsViolation(model) ? 0.5 : 0)
-    return { model, rank, distance: strangers + Math.abs(ids.length - samples.size) }
+    return { model, rank, distance: extraNodes + Math.abs(ids.length - samples.size) }
   })
   const best = Math.min(...rated.map(one => one.rank))
   const names = [...samples.values()].flat().filter(one => one.name !== '').length
@@ -55,10 +58,11 @@ export function likelyModels(models: readonly TModel[], samples: Samples, specs:
     .map(one => one.model)
 }
 
+/** Assigns a role to each traced node. The model's untraced nodes fill up the groups, since configurations may refer to them. */
 export function rolesIn(model: TModel, samples: Samples, specs: Specs): Map<NodeId, Role> {
   const members = new Map([...samples].map(([node, lines]) => [node, groupFor(model, node, lines, specs)]))
   const groups = groupsOf(model, new Map([...absentFrom(model, members), ...members]))
-  // A configuration reads groups, and nothing of a state.
+  // Configuration expressions read the members of groups but never the model's state, so an empty `View` is enough.
   const world = environment(specs.program, groups, {} as View)
   return new Map(
     [...members].map(([self, group]) => {
@@ -70,6 +74,7 @@ export function rolesIn(model: TModel, samples: Samples, specs: Specs): Map<Node
   )
 }
 
+/** Returns the group whose stack or name the node's start line gives, or else the group that leaves the fewest names undeclared. */
 function groupFor(model: TModel, node: NodeId, lines: readonly Entry[], specs: Specs): TGroup {
   const start = lines.find(one => one.event === 'start')
   const logged = start && member(start, 'group')
