@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '2314a5791004eeb3c0fdeca7e0af588386a8969f4a0d8ed4292174d752b346f9',
+  hash: '05133b73fc8f25dc9df945e1ed0f986a3e680c147f53da644cb66303d4288dbb',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -760,7 +760,7 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster/controller/status-exchange.mu:16)
+ * (spec/cluster/controller/status-exchange.mu:20)
  */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
@@ -768,7 +768,7 @@ function onTransitional(x: ControllerWork): void {
   state.members = x.wrote(162, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller/status-exchange.mu:21 */
+/** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -777,8 +777,9 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 }
 
 /**
- * Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
- * `SatellitesSupported`. (spec/cluster/controller/status-exchange.mu:36)
+ * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
+ * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
+ * (spec/cluster/controller/status-exchange.mu:40)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
@@ -792,12 +793,12 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:42 */
+/** spec/cluster/controller/status-exchange.mu:46 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:90 */
+/** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(167, now !== state.quorate)) return x.refuse(167) // the value is unchanged
@@ -807,13 +808,13 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:150 */
+/** spec/cluster/controller/status-exchange.mu:157 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
     170,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:151:18'),
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:158:18'),
   )) return x.refuse(170)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
@@ -1147,12 +1148,13 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 }
 
 /**
- * The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
- * (spec/cluster/controller/satellites.mu:41)
+ * The satellite's report includes the outcome of the actions that were in flight. The satellite no longer needs to be fenced, so its
+ * fencing steps are finished and the request to fence it is withdrawn.
+ * (spec/cluster/controller/satellites.mu:45)
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:42:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
     212,
     alter(state.replica, {
@@ -1161,8 +1163,8 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:43:46'), theirs),
-            'spec/cluster/controller/satellites.mu:43:5',
+            asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:47:46'), theirs),
+            'spec/cluster/controller/satellites.mu:47:5',
           ),
         }),
       }),
@@ -1181,12 +1183,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   abortTransition(x, 'a satellite has reported its state')
 }
 
-/** The satellite's operations in flight are no longer waited for. (spec/cluster/controller/satellites.mu:53) */
+/**
+ * The transition stops waiting for the lost satellite's operations in flight (`index.flying`).
+ * (spec/cluster/controller/satellites.mu:57)
+ */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
   if (!x.asked(215, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(215)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:55:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
     216,
     alter(state.replica, {
@@ -1195,8 +1200,8 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:56:44')),
-            'spec/cluster/controller/satellites.mu:56:5',
+            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:60:44')),
+            'spec/cluster/controller/satellites.mu:60:5',
           ),
         }),
       }),
@@ -1208,8 +1213,8 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:58:23'),
-          'spec/cluster/controller/satellites.mu:58:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:62:23'),
+          'spec/cluster/controller/satellites.mu:62:17',
         ),
       ) ===
         h,
@@ -1221,7 +1226,10 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   abortTransition(x, 'a satellite was lost')
 }
 
-/** spec/cluster/controller/satellites.mu:64 */
+/**
+ * Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
+ * (spec/cluster/controller/satellites.mu:69)
+ */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
@@ -1234,19 +1242,22 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   )
 }
 
-/** spec/cluster/controller/satellites.mu:69 */
+/** spec/cluster/controller/satellites.mu:74 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   recordResult(x, node, job, ending)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/satellites.mu:74 */
+/** spec/cluster/controller/satellites.mu:79 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   beginShutdown(x, node)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/satellites.mu:79 */
+/**
+ * Resumes transitions. `without` lists the satellites that are still in their grace period, and actions that depend on them wait.
+ * (spec/cluster/controller/satellites.mu:85)
+ */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
@@ -1293,7 +1304,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/controller/status-exchange.mu:27 */
+/** spec/cluster/controller/status-exchange.mu:31 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1302,7 +1313,11 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** Multicasts this node's status report for the new ring. (spec/cluster/controller/status-exchange.mu:45) */
+/**
+ * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
+ * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
+ * (spec/cluster/controller/status-exchange.mu:50)
+ */
 function sendStatusReport(x: ControllerWork): void {
   const { self, state } = x
   if (!x.asked(3, size(state.members) !== 0)) return // the ring has ended
@@ -1324,8 +1339,8 @@ function sendStatusReport(x: ControllerWork): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:52:48')),
-              'spec/cluster/controller/status-exchange.mu:52:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:57:48')),
+              'spec/cluster/controller/status-exchange.mu:57:7',
             ),
           }),
         }),
@@ -1336,11 +1351,11 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:59:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:64:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
-        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:57:20'), get(state.asOf, n2) ?? 0),
+        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:62:20'), get(state.asOf, n2) ?? 0),
       ] as const
     ),
   )
@@ -1367,8 +1382,10 @@ function sendStatusReport(x: ControllerWork): void {
 }
 
 /**
- * Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
- * only configured resources, with their current parameters. (spec/cluster/controller/status-exchange.mu:80)
+ * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
+ * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
+ * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
+ * (spec/cluster/controller/status-exchange.mu:86)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1383,7 +1400,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:97)
+ * (spec/cluster/controller/status-exchange.mu:103)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
@@ -1392,17 +1409,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(14, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:102:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:102:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:108:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:108:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:103:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:109:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:103:9',
+          'spec/cluster/controller/status-exchange.mu:109:9',
         ),
       })
     } else {
@@ -1413,7 +1430,7 @@ function buildStatus(x: ControllerWork): void {
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:105:20',
+            'spec/cluster/controller/status-exchange.mu:111:20',
           ),
         ),
       )
@@ -1422,15 +1439,15 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:107:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:113:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:108:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:114:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:109:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:115:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:106:9',
+          'spec/cluster/controller/status-exchange.mu:112:9',
         ),
       })
     }
@@ -1445,13 +1462,13 @@ function buildStatus(x: ControllerWork): void {
   state.doubted = x.wrote(18, state.doubts)
   state.doubts = x.wrote(19, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r4 => r4.now, [], 'spec/cluster/controller/status-exchange.mu:117:16'),
+    now: maxOf(state.reports.values, r4 => r4.now, [], 'spec/cluster/controller/status-exchange.mu:123:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:119:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:125:51'),
     ),
   })
   state.replica = x.wrote(
@@ -1476,8 +1493,8 @@ function buildStatus(x: ControllerWork): void {
 }
 
 /**
- * Writes the ring's quorum to the replica, and aborts the transition.
- * (spec/cluster/controller/status-exchange.mu:142)
+ * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:149)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
@@ -1875,8 +1892,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 }
 
 /**
- * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
- * (spec/cluster/controller/satellites.mu:20)
+ * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`. `redefined` means
+ * that resource parameters have changed, `acting` that this partition may fence, and `wait` is the grace period before a satellite
+ * that has not reported is lost. (spec/cluster/controller/satellites.mu:23)
  */
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
@@ -1893,22 +1911,22 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
     satellites,
     unclean: setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:28:58'))
+        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:31:58'))
       ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(durationValue(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:30:13'),
+    wait: int(durationValue(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:33:13'),
     redefined,
   }))
 }
 
-/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:36) */
+/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(74, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:37:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
       directive,
     }))
   }
@@ -2437,7 +2455,7 @@ function isStartFailureFatal(x: ControllerReading): boolean {
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:131)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:137)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -2455,13 +2473,13 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '244:58'))
 }
 
-/** The members and the online satellites. (spec/cluster/controller/satellites.mu:17) */
+/** The members and the online satellites. (spec/cluster/controller/satellites.mu:18) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
     setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:17:77'))
+        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:18:77'))
       ).map(([h, n]) => n),
     ),
   )
@@ -2545,34 +2563,34 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 30, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 4 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 8, text: 'doubted != {}' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'become Acting', field: 'phase' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 10, text: 'n in members' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 105, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 113, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 114, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 115, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 116, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 8, text: 'awaitingNodes' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 51, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 4 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'doubted != {}' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 89, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 104, column: 5, text: 'become Acting', field: 'phase' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 10, text: 'n in members' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 126, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 8, text: 'awaitingNodes' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
   /* 28 */ { kind: 'assign', file, line: 247, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 17, column: 18, text: 'from in keys(reports)' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 18, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
@@ -2616,10 +2634,10 @@ const sites: readonly Site[] = [
   /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 7, text: 'comparing := {}', field: 'comparing' },
   /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 151, column: 7, text: 'reloadable := {}', field: 'reloadable' },
   /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 154, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 71 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 22, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 24, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 8, text: 'host in remotes' },
+  /* 71 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
   /* 75 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
   /* 76 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
@@ -2707,15 +2725,15 @@ const sites: readonly Site[] = [
   /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 9, text: 'partial := true', field: 'partial' },
   /* 160 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 161 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 18, column: 5, text: 'members := {}', field: 'members' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 24, column: 5, text: 'members := all', field: 'members' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 92, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 93, column: 8, text: 'self in keys(reports)' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
   /* 171 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
   /* 172 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
   /* 173 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
@@ -2757,19 +2775,19 @@ const sites: readonly Site[] = [
   /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'phase == Acting' },
   /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 109, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
   /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 43, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 46, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 48, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 80, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 81, column: 8, text: 'without != inGracePeriod' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
   /* 225 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
   /* 226 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
   /* 227 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
@@ -2924,7 +2942,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3669132ff58ccb6ca17dec6cdf0f251333316bdc0057c45f8227ca75c734b570',
+  hash: '6f03544260b972188be601a7e2cb0786fbe003f8c10da9d43abdd486f7c0452e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

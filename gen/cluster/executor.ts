@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f4352e0f19cd9e14b4583d784edfb5669ae062771823329b2f5c5665865e7113',
+  hash: 'b551bfe15916a47686e47ac8529ab89794f86631ec083cc3167aa0ba7f5497b5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'c1e2af3f16dea0d81c0d9b4efd129fc3bd1c38db97d5a989579d7ba3eeea28c2',
+  hash: '5be34738ff34550c1209a1deed36a3ab8ec80c350e012baf9d764c9b6a04d383',
   config: settings.fields,
   phases: [],
   state: rules.state,

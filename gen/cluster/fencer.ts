@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '8d8dee583f018b8296399255a16dcf6a0d3b1974c3fc9ba70b5b6260cc47b5c5',
+  hash: 'fa3051bd79bf06239144fe9d0e7f863381863f588bb7c5b1c76ac7489805c4c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

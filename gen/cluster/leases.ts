@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'd4b9914d49a7f8bd77529d920a1a7bc3c9012d83f4dfe04afd54c0a045924a20',
+  hash: 'eebd574896df43ef6ee07aa098da6f7548bdcd20d3514c3b4a8b530ba5ee288a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,9 +10,9 @@ import type { Block } from '../policy/values.ts'
 /**
  * The state of each node in the status section, and in particular whether an absent node may still have active resources.
  *
- * A node is *clean* if it shut down or was fenced. That is never stored on disk, so a starting cluster fences the nodes that it has
- * not seen. Only the opposite evidence is stored: the last ring on which each node was seen, which invalidates any older belief that
- * it is clean.
+ * A node is *clean* if it shut down or was fenced. Members keep this knowledge only in memory, so a starting cluster fences the nodes
+ * that it has not seen. On disk they store only the last ring on which each node was seen. That record invalidates any older belief
+ * that the node is clean.
  */
 
 /**
@@ -62,7 +62,9 @@ export function absenceOf(node: NodeEntry, seq: number): Absence {
 /**
  * The state of an absent node, from the latest of the members' `absences`. It is clean only if that entry is no older than the last
  * ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
- * (spec/cluster/peers.mu:32)
+ *
+ * Among entries of the same ring, a clean one wins. Among clean entries the one with the fewest active resources wins, and among
+ * unclean entries the one with the most. (spec/cluster/peers.mu:35)
  */
 export function fromAbsences(node: NodeEntry, absences: List<Absence>, seen: number): NodeEntry {
   const a = last(
@@ -74,7 +76,7 @@ export function fromAbsences(node: NodeEntry, absences: List<Absence>, seen: num
   return asOffline(node, a.clean && a.seq >= seen, a.active)
 }
 
-/** spec/cluster/peers.mu:43 */
+/** spec/cluster/peers.mu:46 */
 export function asOffline(node: NodeEntry, clean: boolean, active: List<History>): NodeEntry {
   return alter(node, {
     transient: List.of<Block>(),
@@ -85,7 +87,7 @@ export function asOffline(node: NodeEntry, clean: boolean, active: List<History>
 
 /**
  * Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
- * (spec/cluster/peers.mu:59)
+ * (spec/cluster/peers.mu:62)
  */
 export function asLost(node: NodeEntry): NodeEntry {
   return alter(node, {
@@ -93,20 +95,20 @@ export function asLost(node: NodeEntry): NodeEntry {
   })
 }
 
-/** Marks a node as fenced. (spec/cluster/peers.mu:68) */
+/** Marks a node as fenced. (spec/cluster/peers.mu:71) */
 export function asFenced(node: NodeEntry): NodeEntry {
   return asOffline(node, true, List.of<History>())
 }
 
 /**
  * Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
- * (spec/cluster/peers.mu:70)
+ * (spec/cluster/peers.mu:73)
  */
 export function asShutDown(node: NodeEntry): NodeEntry {
   return asOffline(node, true, activeIn(nodeHistoryOf(node)))
 }
 
-/** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:73) */
+/** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:76) */
 export function asOnline(node: NodeEntry, own: Own): NodeEntry {
   return alter(node, {
     transient: own.transient,
@@ -117,7 +119,7 @@ export function asOnline(node: NodeEntry, own: Own): NodeEntry {
 
 /**
  * Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
- * (spec/cluster/peers.mu:83)
+ * (spec/cluster/peers.mu:86)
  */
 export function withNodeHistory(node: NodeEntry, own: Own): NodeEntry {
   const p = node.peer

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'f2c47a667827952ef152302e0a5d394d48eb7831fa0857058989e13d0fc651eb',
+  hash: '25ea2b9631a5c6417168dd7c9f681245d7f1b8f4b44f493074fff74dccfe5d7b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -101,6 +101,10 @@ import {
 /**
  * Replicates the configuration and orders requests, in the role of pacemaker-based.
  *
+ * A *revision* is a ring id and an *epoch*, which counts the changes. Revisions are compared by ring first and then by epoch, like
+ * Raft's term and index (see `cluster/revisions`). A configuration's *lineage* lists its revision and then that revision's ancestors.
+ * An *edit* (`Revise`) is a compare-and-swap on one revision, whereas `Configure` replaces the CIB unconditionally.
+ *
  * On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
  * configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
  * there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
@@ -123,36 +127,37 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:31)
+ * them. (spec/cluster/replication.mu:35)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:35) */
+/** From the store, at startup. (spec/cluster/replication.mu:39) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:37) */
+/** To the store. (spec/cluster/replication.mu:41) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:39)
+ * (spec/cluster/replication.mu:43)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:42)
+ * (spec/cluster/replication.mu:46)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
 /**
  * An unanswered request of this node.
  *
+ * - `order`: the request itself.
  * - `base`: the epoch of the configuration when the request was made.
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * (spec/cluster/replication.mu:63)
+ * (spec/cluster/replication.mu:68)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -163,7 +168,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:72) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:77) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean }
 
 export const StoredShape: RecordShape = {
@@ -262,28 +267,28 @@ export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:45)
+ * (spec/cluster/replication.mu:49)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:46 */
+/** spec/cluster/replication.mu:50 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:75) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:80) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '78:13')
+    const h = valueAt(cluster.hosts, n, '83:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '79:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '84:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -291,10 +296,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '80:84').permanent,
+              itemAt(cluster.cib.nodes, h, '85:84').permanent,
             ),
           }),
-          '79:5',
+          '84:5',
         ),
       }),
     })
@@ -302,16 +307,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:86) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:91) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '90:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '95:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:94) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:99) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -319,7 +324,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:102) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:107) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -333,13 +338,13 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:109)
+ * (spec/cluster/replication.mu:114)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
 }
 
-/** spec/cluster/replication.mu:112 */
+/** spec/cluster/replication.mu:117 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -381,13 +386,13 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:53 */
+/** spec/cluster/replication.mu:57 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
 }
 
-/** spec/cluster/replication.mu:54 */
+/** spec/cluster/replication.mu:58 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(0, now)
@@ -400,7 +405,7 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 54, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -414,13 +419,13 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:49)
+ * (spec/cluster/replication.mu:53)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '04196754f7b9cc451664587a249686cfce9fed5f58e3697583e9ee2bb373d04d',
+  hash: '331a86ebfe9acd49f7b1b6333419cdfb3be3fdbcf7e287424b4629918173eb25',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -441,7 +446,8 @@ export type ReplicatorPhase = 'Syncing' | 'Accepting'
 
 export interface ReplicatorConfig {
   /**
-   * Whether members compare digests as well as revisions. Daemons need this, because ring ids can recur after disks are lost.
+   * Whether members compare digests as well as revisions. Daemons need this, because a node that loses its disk may reuse a
+   * ring id, so that two different configurations have the same revision.
    */
   readonly comparesDigests: boolean
 }
@@ -452,7 +458,7 @@ export interface ReplicatorState {
   readonly loaded: List<Configuration>
   /** The configurations of this node that lost a conflict, newest first. */
   readonly discarded: List<Configuration>
-  /** The current ring. */
+  /** The current ring, even before its members have synchronised. */
   readonly synced: Ring
   /** Its members. */
   readonly replicas: SortedSet<NodeId>
@@ -544,7 +550,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:149 */
+/** spec/cluster/replication.mu:155 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(34, stored !== null)) return x.refuse(34) // no CIB is stored, so the initial one applies
@@ -555,7 +561,7 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/replication.mu:155 */
+/** spec/cluster/replication.mu:161 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
   if (!x.asked(37, size(state.loaded) === 0)) return x.refuse(37) // a stored CIB was loaded
@@ -574,12 +580,12 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:177 */
+/** spec/cluster/replication.mu:183 */
 function onTransitional(x: ReplicatorWork): void {
   x.become(39, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:178 */
+/** spec/cluster/replication.mu:184 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
   x.become(40, 'Syncing')
@@ -600,7 +606,7 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:193 */
+/** spec/cluster/replication.mu:199 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
   if (!x.asked(48, same(ring, state.synced))) return x.refuse(48) // the input is from an earlier ring
@@ -616,7 +622,7 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:201 */
+/** spec/cluster/replication.mu:207 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -680,7 +686,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:258)
+ * (spec/cluster/replication.mu:264)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
@@ -699,7 +705,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:277 */
+/** spec/cluster/replication.mu:283 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
   if (!x.asked(68, !has(keysOf(state.pending), id))) return x.refuse(68) // the request is already pending
@@ -722,13 +728,13 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   }
 }
 
-/** spec/cluster/replication.mu:291 */
+/** spec/cluster/replication.mu:297 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
   state.pending = x.wrote(73, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:416) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:423) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = withNodesChanged(
@@ -740,7 +746,7 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:170) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:176) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(0, List.of<Configuration>(now))
@@ -748,8 +754,9 @@ function store(x: ReplicatorWork, now: Configuration): void {
 }
 
 /**
- * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. Two imported configurations have
- * no lineage to compare, and do not count as a conflict. (spec/cluster/replication.mu:241)
+ * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
+ * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
+ * (spec/cluster/replication.mu:247)
  */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -763,7 +770,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '247:45'),
+      new: itemAt(given2.lineage, 0, '253:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -776,7 +783,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '252:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '258:53'))),
       }),
     }))
   }
@@ -785,7 +792,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:294)
+ * (spec/cluster/replication.mu:300)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -838,25 +845,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     12,
-    put(state.pending, id, alter(valueAt(state.pending, id, '310:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '316:5'), { waiting: state.replicas })),
   )
   if (x.asked(13, !same(revision(x), before2))) {
     state.pending = x.wrote(
       14,
-      put(state.pending, id, alter(valueAt(state.pending, id, '311:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '317:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(15, order.kind === 'Revise')) {
     state.pending = x.wrote(
       16,
-      put(state.pending, id, alter(valueAt(state.pending, id, '312:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '318:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     17,
-    put(state.pending, id, alter(valueAt(state.pending, id, '313:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '319:5'), { refused: !accepted })),
   )
-  if (x.asked(18, !accepted && !valueAt(state.pending, id, '316:29').repeated)) {
+  if (x.asked(18, !accepted && !valueAt(state.pending, id, '322:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -867,7 +874,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:324)
+ * (spec/cluster/replication.mu:330)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -892,7 +899,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   revise(
     x,
-    alter(redefining(x, itemAt(results, 0, '343:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '350:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -902,8 +909,8 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
- * entries of the current term. A revision of an earlier ring could still lose to a change that an intermediate ring left on one
- * node. (spec/cluster/replication.mu:356)
+ * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:363)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -914,13 +921,13 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:364) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:371) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(26, valueAt(state.pending, id, '365:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '366:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '367:5'), { waiting })))
+  if (!x.asked(26, valueAt(state.pending, id, '372:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '373:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '374:5'), { waiting })))
   if (x.asked(28, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -928,15 +935,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:372)
+ * (spec/cluster/replication.mu:379)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '373:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '380:32').refused
   if (x.asked(29, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '375:11').revision
+  const made = valueAt(state.pending, id, '382:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(30, done2 && made.epoch > 0)) {
@@ -956,7 +963,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:387)
+ * (spec/cluster/replication.mu:394)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -977,7 +984,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:410 */
+/** spec/cluster/replication.mu:417 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(32, List.of<Configuration>())
@@ -986,7 +993,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:428)
+ * (spec/cluster/replication.mu:435)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -995,32 +1002,32 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:146 */
+/** spec/cluster/replication.mu:152 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '146:39')
+  return itemAt(state.loaded, 0, '152:39')
 }
 
-/** spec/cluster/replication.mu:147 */
+/** spec/cluster/replication.mu:153 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '147:29').lineage, 0, '147:29')
+  return itemAt(itemAt(state.loaded, 0, '153:29').lineage, 0, '153:29')
 }
 
-/** spec/cluster/replication.mu:222 */
+/** spec/cluster/replication.mu:228 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '223:50').revision) &&
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '229:50').revision) &&
       get(state.digests, n) === get(state.digests, self)
   )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:227)
+ * fenced. (spec/cluster/replication.mu:233)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '228:16')
+  let best: NodeId = min(state.replicas, '234:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '230:19')
+    const other = valueAt(state.offers, best, '236:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1031,21 +1038,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:351)
+ * (spec/cluster/replication.mu:358)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:383 */
+/** spec/cluster/replication.mu:390 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '383:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '390:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:403)
+ * (spec/cluster/replication.mu:410)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1068,80 +1075,80 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 171, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 1 */ { kind: 'if', file, line: 243, column: 8, text: 'given != before' },
-  /* 2 */ { kind: 'if', file, line: 246, column: 10, text: 'conflict' },
-  /* 3 */ { kind: 'assign', file, line: 246, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 4 */ { kind: 'if', file, line: 251, column: 8, text: 'discarded != []' },
-  /* 5 */ { kind: 'where', file, line: 299, column: 26, text: 'allowed' },
-  /* 6 */ { kind: 'where', file, line: 300, column: 41, text: 'allowed' },
-  /* 7 */ { kind: 'where', file, line: 301, column: 34, text: 'allowed' },
-  /* 8 */ { kind: 'where', file, line: 305, column: 38, text: 'not granted' },
-  /* 9 */ { kind: 'if', file, line: 306, column: 15, text: 'allowed' },
-  /* 10 */ { kind: 'if', file, line: 308, column: 8, text: 'allowed' },
-  /* 11 */ { kind: 'when', file, line: 309, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 12 */ { kind: 'assign', file, line: 310, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 13 */ { kind: 'if', file, line: 311, column: 8, text: 'revision() != before' },
-  /* 14 */ { kind: 'assign', file, line: 311, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 15 */ { kind: 'if', file, line: 312, column: 8, text: 'order is Revise(_)' },
-  /* 16 */ { kind: 'assign', file, line: 312, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 17 */ { kind: 'assign', file, line: 313, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 18 */ { kind: 'if', file, line: 316, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 19 */ { kind: 'if', file, line: 320, column: 8, text: 'not allowed' },
-  /* 20 */ { kind: 'if', file, line: 326, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 21 */ { kind: 'if', file, line: 331, column: 8, text: 'results == []' },
-  /* 22 */ { kind: 'if', file, line: 335, column: 8, text: 'edit.content == Unchanged' },
-  /* 23 */ { kind: 'if', file, line: 337, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 24 */ { kind: 'if', file, line: 340, column: 8, text: 'edit.resolves' },
-  /* 25 */ { kind: 'when', file, line: 357, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 26 */ { kind: 'when', file, line: 365, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 27 */ { kind: 'assign', file, line: 367, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 28 */ { kind: 'if', file, line: 368, column: 8, text: 'waiting == {}' },
-  /* 29 */ { kind: 'if', file, line: 374, column: 8, text: 'decided and not done' },
-  /* 30 */ { kind: 'where', file, line: 376, column: 24, text: 'done and made.epoch > 0' },
-  /* 31 */ { kind: 'assign', file, line: 379, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 32 */ { kind: 'assign', file, line: 411, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 33 */ { kind: 'assign', file, line: 412, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 34 */ { kind: 'when', file, line: 150, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 35 */ { kind: 'assign', file, line: 151, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 36 */ { kind: 'assign', file, line: 152, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 37 */ { kind: 'when', file, line: 156, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 38 */ { kind: 'assign', file, line: 157, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 39 */ { kind: 'assign', file, line: 177, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 40 */ { kind: 'assign', file, line: 179, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 41 */ { kind: 'assign', file, line: 180, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 42 */ { kind: 'assign', file, line: 181, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 43 */ { kind: 'assign', file, line: 182, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 44 */ { kind: 'assign', file, line: 183, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 45 */ { kind: 'assign', file, line: 184, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 46 */ { kind: 'if', file, line: 186, column: 10, text: 'isPerishable(p.order)' },
-  /* 47 */ { kind: 'assign', file, line: 189, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 194, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 49 */ { kind: 'if', file, line: 195, column: 8, text: 'config.comparesDigests' },
-  /* 50 */ { kind: 'where', file, line: 203, column: 37, text: 'ring == synced' },
-  /* 51 */ { kind: 'assign', file, line: 203, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 52 */ { kind: 'where', file, line: 204, column: 50, text: 'ring == synced' },
-  /* 53 */ { kind: 'assign', file, line: 205, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
-  /* 54 */ { kind: 'when', file, line: 206, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 55 */ { kind: 'if', file, line: 207, column: 12, text: 'allHaveIt()' },
-  /* 56 */ { kind: 'if', file, line: 209, column: 19, text: 'self == newest()' },
-  /* 57 */ { kind: 'assign', file, line: 212, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 58 */ { kind: 'where', file, line: 214, column: 34, text: 'ring == synced' },
-  /* 59 */ { kind: 'assign', file, line: 215, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 60 */ { kind: 'where', file, line: 216, column: 47, text: 'phase == Accepting' },
-  /* 61 */ { kind: 'where', file, line: 217, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 62 */ { kind: 'if', file, line: 259, column: 8, text: 'phase == Syncing' },
-  /* 63 */ { kind: 'assign', file, line: 264, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 64 */ { kind: 'assign', file, line: 265, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 65 */ { kind: 'when', file, line: 266, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 66 */ { kind: 'assign', file, line: 267, column: 5, text: 'served := true', field: 'served' },
-  /* 67 */ { kind: 'if', file, line: 269, column: 8, text: 'revision().ring.seq == 0' },
-  /* 68 */ { kind: 'when', file, line: 278, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 69 */ { kind: 'if', file, line: 279, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 70 */ { kind: 'assign', file, line: 284, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
-  /* 71 */ { kind: 'if', file, line: 285, column: 8, text: 'phase == Accepting' },
-  /* 72 */ { kind: 'if', file, line: 287, column: 15, text: 'isPerishable(order)' },
-  /* 73 */ { kind: 'assign', file, line: 291, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file, line: 177, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 1 */ { kind: 'if', file, line: 249, column: 8, text: 'given != before' },
+  /* 2 */ { kind: 'if', file, line: 252, column: 10, text: 'conflict' },
+  /* 3 */ { kind: 'assign', file, line: 252, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 4 */ { kind: 'if', file, line: 257, column: 8, text: 'discarded != []' },
+  /* 5 */ { kind: 'where', file, line: 305, column: 26, text: 'allowed' },
+  /* 6 */ { kind: 'where', file, line: 306, column: 41, text: 'allowed' },
+  /* 7 */ { kind: 'where', file, line: 307, column: 34, text: 'allowed' },
+  /* 8 */ { kind: 'where', file, line: 311, column: 38, text: 'not granted' },
+  /* 9 */ { kind: 'if', file, line: 312, column: 15, text: 'allowed' },
+  /* 10 */ { kind: 'if', file, line: 314, column: 8, text: 'allowed' },
+  /* 11 */ { kind: 'when', file, line: 315, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 12 */ { kind: 'assign', file, line: 316, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 13 */ { kind: 'if', file, line: 317, column: 8, text: 'revision() != before' },
+  /* 14 */ { kind: 'assign', file, line: 317, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 15 */ { kind: 'if', file, line: 318, column: 8, text: 'order is Revise(_)' },
+  /* 16 */ { kind: 'assign', file, line: 318, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 17 */ { kind: 'assign', file, line: 319, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 18 */ { kind: 'if', file, line: 322, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 19 */ { kind: 'if', file, line: 326, column: 8, text: 'not allowed' },
+  /* 20 */ { kind: 'if', file, line: 332, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 21 */ { kind: 'if', file, line: 337, column: 8, text: 'results == []' },
+  /* 22 */ { kind: 'if', file, line: 341, column: 8, text: 'edit.content == Unchanged' },
+  /* 23 */ { kind: 'if', file, line: 344, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 24 */ { kind: 'if', file, line: 347, column: 8, text: 'edit.resolves' },
+  /* 25 */ { kind: 'when', file, line: 364, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 26 */ { kind: 'when', file, line: 372, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 27 */ { kind: 'assign', file, line: 374, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 28 */ { kind: 'if', file, line: 375, column: 8, text: 'waiting == {}' },
+  /* 29 */ { kind: 'if', file, line: 381, column: 8, text: 'decided and not done' },
+  /* 30 */ { kind: 'where', file, line: 383, column: 24, text: 'done and made.epoch > 0' },
+  /* 31 */ { kind: 'assign', file, line: 386, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 32 */ { kind: 'assign', file, line: 418, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 33 */ { kind: 'assign', file, line: 419, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 34 */ { kind: 'when', file, line: 156, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 35 */ { kind: 'assign', file, line: 157, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 36 */ { kind: 'assign', file, line: 158, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 37 */ { kind: 'when', file, line: 162, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 38 */ { kind: 'assign', file, line: 163, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 39 */ { kind: 'assign', file, line: 183, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 40 */ { kind: 'assign', file, line: 185, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 41 */ { kind: 'assign', file, line: 186, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 42 */ { kind: 'assign', file, line: 187, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 43 */ { kind: 'assign', file, line: 188, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 44 */ { kind: 'assign', file, line: 189, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 45 */ { kind: 'assign', file, line: 190, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 46 */ { kind: 'if', file, line: 192, column: 10, text: 'isPerishable(p.order)' },
+  /* 47 */ { kind: 'assign', file, line: 195, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 200, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 49 */ { kind: 'if', file, line: 201, column: 8, text: 'config.comparesDigests' },
+  /* 50 */ { kind: 'where', file, line: 209, column: 37, text: 'ring == synced' },
+  /* 51 */ { kind: 'assign', file, line: 209, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 52 */ { kind: 'where', file, line: 210, column: 50, text: 'ring == synced' },
+  /* 53 */ { kind: 'assign', file, line: 211, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
+  /* 54 */ { kind: 'when', file, line: 212, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 55 */ { kind: 'if', file, line: 213, column: 12, text: 'allHaveIt()' },
+  /* 56 */ { kind: 'if', file, line: 215, column: 19, text: 'self == newest()' },
+  /* 57 */ { kind: 'assign', file, line: 218, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 58 */ { kind: 'where', file, line: 220, column: 34, text: 'ring == synced' },
+  /* 59 */ { kind: 'assign', file, line: 221, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 60 */ { kind: 'where', file, line: 222, column: 47, text: 'phase == Accepting' },
+  /* 61 */ { kind: 'where', file, line: 223, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 62 */ { kind: 'if', file, line: 265, column: 8, text: 'phase == Syncing' },
+  /* 63 */ { kind: 'assign', file, line: 270, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 64 */ { kind: 'assign', file, line: 271, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 65 */ { kind: 'when', file, line: 272, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 66 */ { kind: 'assign', file, line: 273, column: 5, text: 'served := true', field: 'served' },
+  /* 67 */ { kind: 'if', file, line: 275, column: 8, text: 'revision().ring.seq == 0' },
+  /* 68 */ { kind: 'when', file, line: 284, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 69 */ { kind: 'if', file, line: 285, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 70 */ { kind: 'assign', file, line: 290, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
+  /* 71 */ { kind: 'if', file, line: 291, column: 8, text: 'phase == Accepting' },
+  /* 72 */ { kind: 'if', file, line: 293, column: 15, text: 'isPerishable(order)' },
+  /* 73 */ { kind: 'assign', file, line: 297, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1166,7 +1173,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:114 */
+/** spec/cluster/replication.mu:119 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: CibLoaded | FirstCib | Transitional | Regular | SyncDone | Announced | Serving | Ask | Withdraw | Amend,
   emits: SaveCib
@@ -1187,7 +1194,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '3ac958757b759c45b18d12ec0a2c1e6fa44fa16507ccb81d63b581bf4bed0dcf',
+  hash: 'cbe1e05079992709d488964fc58c5f280c44aefb8662e9e6dcbd038f4a808beb',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'bfa78b85ab8fb929c939e0740c019ad136bc3805cfd8eb16fe0f449bf2958849',
+  hash: 'cb097c7529f4f9880128af83c53fe25f77afd418241ec91046131978dae0221d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -31,10 +31,10 @@ import {
 
 /**
  * corosync's cfg service. An operator reloads the configuration on all members, kills a member, or shuts this node down if its clients
- * agree. The host gives each client a unique number, and handles files, keys and the process itself.
+ * agree. The *host* is the daemon that runs this machine. It gives each client a unique number, and handles files, keys and its own exit.
  *
- * Messages. Members multicast `ReloadConfig`, `KillNode` and `ShutdownNode`, and accept `ActivateCrypto`. Their delivery produces the
- * `…Ordered` signals for the host.
+ * Messages. Members multicast `ReloadConfig`, `KillNode` and `ShutdownNode`. Only members that run corosync itself send
+ * `ActivateCrypto`. The delivery of these messages produces the `…Ordered` signals, which are commands to the host.
  *
  * In a normal shutdown, a client sends `AskShutdown`, and each tracker (a client that asked to be consulted) receives
  * `ShutdownProposed`. When all have agreed, the node multicasts `ShutdownNode`, and emits `ShutdownOrdered` on its delivery.
@@ -131,7 +131,7 @@ export type ReloadOrdered = Rec & {
 /** spec/corosync/cfg.mu:38 */
 export type ReloadEnded = Rec & { readonly kind: 'ReloadEnded'; readonly client: number; readonly succeeded: boolean }
 
-/** To the host: encrypt with the key that was read. (spec/corosync/cfg.mu:40) */
+/** To the host: encrypt with the key that the last reload read. (spec/corosync/cfg.mu:40) */
 export type KeyChangeOrdered = Rec & { readonly kind: 'KeyChangeOrdered' }
 
 /**
@@ -336,7 +336,9 @@ const ShutdownProposal$ = maker<ShutdownProposal>('client', 'mode', 'silent', 'r
 const ShutdownVetoed$ = maker<ShutdownVetoed>('kind', 'refused', 'silent')
 const ShutdownNode$ = maker<Payload>('kind')
 
-/** While no ring delivers them, requests must not pile up. */
+/**
+ * The limit on this node's undelivered reload requests, which would otherwise accumulate while no ring is installed.
+ */
 export const mostReloads: number = 16
 
 export interface CfgConfig {}
@@ -584,7 +586,7 @@ function untrack(x: CfgWork, client: number): void {
   } else {}
 }
 
-/** spec/corosync/cfg.mu:163 */
+/** Stores the proposal, and decides it once every tracker has replied. (spec/corosync/cfg.mu:164) */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
   state.proposal = x.wrote(2, open)
@@ -593,7 +595,7 @@ function review(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/corosync/cfg.mu:168 */
+/** spec/corosync/cfg.mu:169 */
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
   if (x.asked(4, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
@@ -604,7 +606,7 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/corosync/cfg.mu:178 */
+/** spec/corosync/cfg.mu:179 */
 function withdraw(x: CfgWork): void {
   const { state } = x
   state.proposal = x.wrote(5, null)
@@ -612,8 +614,8 @@ function withdraw(x: CfgWork): void {
 }
 
 /**
- * The node stops when the ring has delivered this, so the others log why it leaves.
- * (spec/corosync/cfg.mu:184)
+ * Multicasts `ShutdownNode`. The node stops only when that message is delivered, so that the other members can log why it leaves.
+ * (spec/corosync/cfg.mu:185)
  */
 function depart(x: CfgWork, client: number): void {
   const { state } = x
@@ -632,12 +634,12 @@ const settings: Settings<CfgConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 152, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
   /* 1 */ { kind: 'when', file, line: 153, column: 10, text: 'proposal is Some(open)', reason: 'no decision is pending' },
-  /* 2 */ { kind: 'assign', file, line: 164, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
-  /* 3 */ { kind: 'if', file, line: 165, column: 8, text: 'open.silent == {}' },
-  /* 4 */ { kind: 'if', file, line: 170, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
-  /* 5 */ { kind: 'assign', file, line: 179, column: 5, text: 'proposal := None', field: 'proposal' },
-  /* 6 */ { kind: 'when', file, line: 186, column: 10, text: 'not departing', reason: 'it is announced already' },
-  /* 7 */ { kind: 'assign', file, line: 187, column: 5, text: 'departing := true', field: 'departing' },
+  /* 2 */ { kind: 'assign', file, line: 165, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 3 */ { kind: 'if', file, line: 166, column: 8, text: 'open.silent == {}' },
+  /* 4 */ { kind: 'if', file, line: 171, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 6 */ { kind: 'when', file, line: 187, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'departing := true', field: 'departing' },
   /* 8 */ { kind: 'assign', file, line: 68, column: 25, text: 'joined := members', field: 'joined' },
   /* 9 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
   /* 10 */ { kind: 'assign', file, line: 73, column: 27, text: 'killing := killing - { node }', field: 'killing' },

@@ -104,6 +104,9 @@ import {
  * evicted and must restart. If no part can be chosen safely, the group blocks and reports why. A *lineage* is a sequence of views that
  * continue one state, numbered by *generation*.
  *
+ * A dirty process has the standing `Active`. An *incarnation* is one start of a process. A *round* is one exchange of reports on a ring,
+ * and a *stamp* is a ring id with a round number.
+ *
  * Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
  * administrator's choice of part), `Enters`, `Leaves` and `App` (application data). The signals are declared in
  * `groups/view-filter-messages`.
@@ -117,8 +120,9 @@ import {
  * stores the next view in `memory`, multicasts `Ready` and enters `Installing`.
  * 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Stable`.
  *
- * Invariants. `groups/properties` states VS1 to VS9: in short, views have one origin, and their members receive the same messages.
- * `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with atomic exchanges, `Late2` and `Late3`
+ * Invariants. `groups/properties` states VS1 to VS9: in short, all dirty processes of a view come from one previous view,
+ * in which they received the same messages.
+ * `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with exchanges that always complete, `Late2` and `Late3`
  * (groups/models/view-filter-delayed) with interrupted ones, and `Viewed2` (groups/models/views) with votequorum.
  *
  * Design notes:
@@ -126,14 +130,15 @@ import {
  * - Nodes without a process take part in the exchange too, so that every quorum has a node that remembers the latest view.
  * - Parts are distinguished by company, not by previous ring: after an undecided exchange, different parts share a previous ring
  * (mutant LastRingIsEnough).
- * - All members store a view before any installs it (InstallsAtOnce), and a sole part does not continue if a node remembers a later
- * view (NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
- * - A lineage is identified by the stamp of its first view, since one creator may start two in one incarnation. A part that is named
- * although it is behind starts a new lineage.
+ * - All members store a view before any installs it (mutant InstallsAtOnce), and a sole part does not continue if a node remembers a
+ * later view (mutant NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
+ * - A lineage is identified by the stamp of its first view. A node id and incarnation would not do, because a node may start two
+ * lineages in one incarnation. If an administrator chooses a part although a later view exists, that part starts a new lineage.
  *
- * Not covered: random incarnations (they are a counter on disk), dlm_controld's choice by size (never safe alone), views without
- * quorum, and state transfer, which starts at the view that lists a process in `joined`. A loss of quorum without a new ring or round
- * takes effect with the next one. A filter serves one group. A paused node is treated as a slow one.
+ * Limits. Incarnation numbers come from a counter on disk, and are not random. Unlike dlm_controld, the filter never chooses a part by
+ * its size, because size alone is not safe. No view is installed without quorum. State transfer is left to the application, and starts
+ * at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A filter
+ * serves one group. A paused node is treated as a slow one.
  */
 
 const file = 'spec/groups/view-filter.mu'
@@ -177,8 +182,8 @@ export interface ViewFilterConfig {
   /** Whether a process is in the group from the start of the node. Otherwise it joins explicitly. */
   readonly present: boolean
   /**
-   * Whether at most one partition can be quorate. If not, as with two_node, a partition waits until the other is confirmed as
-   * fenced.
+   * Whether at most one partition can be quorate. If not, as with two_node, the group blocks while a member of the latest view is
+   * absent, until `NameWinner` confirms that it was fenced.
    */
   readonly uniqueQuorum: boolean
 }
@@ -186,9 +191,12 @@ export interface ViewFilterConfig {
 export interface ViewFilterState {
   readonly phase: ViewFilterPhase
   readonly incarnation: number
+  /** The last view that an exchange decided on this node, whether or not it was installed. */
   readonly memory: Memory | null
+  /** The current ring and round. */
   readonly at: Stamp
   readonly members: SortedSet<NodeId>
+  /** Whether the current ring is quorate, or `None` while that is unknown. */
   readonly verdict: boolean | null
   /** A quorum result that arrived before its ring. */
   readonly early: Early | null
@@ -204,8 +212,10 @@ export interface ViewFilterState {
   readonly closing: boolean
   /** The process's messages that have not been delivered back to this node yet. */
   readonly pending: List<string>
+  /** The number of membership events published in this round. */
   readonly position: number
   readonly reports: SortedMap<NodeId, Report>
+  /** The node whose part an administrator or fencer has chosen to continue. */
   readonly named: NodeId | null
   readonly reason: Reason
   readonly next: View | null
@@ -320,14 +330,14 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter.mu:179 */
+/** spec/groups/view-filter.mu:191 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
   if (!x.asked(48, config.enabled)) return x.refuse(48) // this node has no group with views
-  state.incarnation = x.wrote(49, int(state.incarnation + 1, '181:20'))
+  state.incarnation = x.wrote(49, int(state.incarnation + 1, '193:20'))
 }
 
-/** spec/groups/view-filter.mu:184 */
+/** spec/groups/view-filter.mu:196 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
   if (!x.asked(50, config.enabled)) return x.refuse(50) // this node has no group with views
@@ -335,7 +345,7 @@ function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   state.company = x.wrote(52, intersect(state.company, union(along, setOf<NodeId>([self]))))
 }
 
-/** spec/groups/view-filter.mu:191 */
+/** spec/groups/view-filter.mu:203 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
   if (!x.asked(53, config.enabled)) return x.refuse(53) // this node has no group with views
@@ -361,7 +371,7 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   startExchange(x)
 }
 
-/** spec/groups/view-filter.mu:207 */
+/** spec/groups/view-filter.mu:219 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
   state.early = x.wrote(61, Early$({ ring, quorate }))
@@ -373,7 +383,7 @@ function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   }
 }
 
-/** spec/groups/view-filter.mu:233 */
+/** spec/groups/view-filter.mu:245 */
 function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   const { self, state } = x
   if (!x.asked(64, takesPart(x, peer))) return x.refuse(64) // the sender is not a participant
@@ -400,7 +410,7 @@ function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   }
 }
 
-/** spec/groups/view-filter.mu:305 */
+/** spec/groups/view-filter.mu:317 */
 function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   const { state } = x
   if (x.asked(66, state.standing === 'Evicted' || state.standing === 'Left')) {
@@ -423,7 +433,7 @@ function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   }
 }
 
-/** spec/groups/view-filter.mu:317 */
+/** spec/groups/view-filter.mu:329 */
 function onLeaveGroup(x: ViewFilterWork): void {
   const { state } = x
   // it is not in the group
@@ -433,7 +443,7 @@ function onLeaveGroup(x: ViewFilterWork): void {
 
 /**
  * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
- * any view stored after its own. (spec/groups/view-filter.mu:324)
+ * any view stored after its own. (spec/groups/view-filter.mu:336)
  */
 function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const { self, state } = x
@@ -472,10 +482,10 @@ function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:337 */
+/** spec/groups/view-filter.mu:349 */
 function onRestarted(x: ViewFilterWork): void {
   const { state } = x
-  state.incarnation = x.wrote(78, int(state.incarnation + 1, '338:20'))
+  state.incarnation = x.wrote(78, int(state.incarnation + 1, '350:20'))
   state.standing = x.wrote(79, 'Clean')
   state.view = x.wrote(80, null)
   state.company = x.wrote(81, emptySet<NodeId>())
@@ -484,21 +494,21 @@ function onRestarted(x: ViewFilterWork): void {
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:347 */
+/** spec/groups/view-filter.mu:359 */
 function onName(x: ViewFilterWork, { winner: who }: Name): void {
   const { state } = x
   if (!x.asked(83, state.phase === 'Blocked')) return x.refuse(83) // nothing is blocked here
   x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: state.at, winner: who }) }))
 }
 
-/** spec/groups/view-filter.mu:107 */
+/** spec/groups/view-filter.mu:117 */
 function publish(x: ViewFilterWork, event: Event): void {
   const { state } = x
-  state.position = x.wrote(0, int(state.position + 1, '108:17'))
+  state.position = x.wrote(0, int(state.position + 1, '118:17'))
   x.emit(Published$({ kind: 'Published', position: Position$({ at: state.at, position: state.position }), event }))
 }
 
-/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:113) */
+/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:123) */
 function startExchange(x: ViewFilterWork): void {
   const { state } = x
   x.become(1, 'Exchanging')
@@ -511,7 +521,7 @@ function startExchange(x: ViewFilterWork): void {
 
 /**
  * Multicasts this node's report, once both the ring and its quorum result are known.
- * (spec/groups/view-filter.mu:123)
+ * (spec/groups/view-filter.mu:133)
  */
 function report(x: ViewFilterWork): void {
   const { state } = x
@@ -537,7 +547,10 @@ function report(x: ViewFilterWork): void {
   } else {}
 }
 
-/** spec/groups/view-filter.mu:128 */
+/**
+ * Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors: its `foreign` lists the dirty
+ * nodes outside this node's part. (spec/groups/view-filter.mu:140)
+ */
 function decideExchange(x: ViewFilterWork): void {
   const { self, state } = x
   if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // some members have not reported
@@ -569,7 +582,7 @@ function decideExchange(x: ViewFilterWork): void {
   }
 }
 
-/** spec/groups/view-filter.mu:155 */
+/** spec/groups/view-filter.mu:167 */
 function installOrEvict(x: ViewFilterWork, coming: View): void {
   const { self, state } = x
   x.become(16, 'Stable')
@@ -589,7 +602,7 @@ function installOrEvict(x: ViewFilterWork, coming: View): void {
   }
 }
 
-/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:172) */
+/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:184) */
 function dropPending(x: ViewFilterWork): void {
   const { state } = x
   if (x.asked(24, size(state.pending) !== 0)) {
@@ -598,7 +611,7 @@ function dropPending(x: ViewFilterWork): void {
   state.pending = x.wrote(25, List.of<string>())
 }
 
-/** spec/groups/view-filter.mu:215 */
+/** spec/groups/view-filter.mu:227 */
 function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
   const quorate = ringQuorate && mostTakePart(x)
@@ -610,7 +623,7 @@ function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
 
 /**
  * Completes this process's leave. A process that was evicted in the meantime stays evicted.
- * (spec/groups/view-filter.mu:249)
+ * (spec/groups/view-filter.mu:261)
  */
 function completeLeave(x: ViewFilterWork): void {
   const { state } = x
@@ -621,7 +634,7 @@ function completeLeave(x: ViewFilterWork): void {
   x.emit(Gone$({ kind: 'Gone' }))
 }
 
-/** spec/groups/view-filter.mu:257 */
+/** spec/groups/view-filter.mu:269 */
 function receiveReport(x: ViewFilterWork, peer: NodeId, r: Report): void {
   const { state } = x
   if (!x.asked(31, same(r.at, state.at))) return // the message belongs to another exchange
@@ -630,7 +643,7 @@ function receiveReport(x: ViewFilterWork, peer: NodeId, r: Report): void {
   decideExchange(x)
 }
 
-/** spec/groups/view-filter.mu:264 */
+/** spec/groups/view-filter.mu:276 */
 function receiveReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   if (!x.asked(34, same(stamp, state.at))) return // the message belongs to another exchange
@@ -644,7 +657,7 @@ function receiveReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   }
 }
 
-/** spec/groups/view-filter.mu:273 */
+/** spec/groups/view-filter.mu:285 */
 function receiveWinner(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
   const { state } = x
   if (!x.asked(38, same(stamp, state.at) && state.phase === 'Blocked')) return // no decision is pending
@@ -662,17 +675,17 @@ function receiveWinner(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
 
 /**
  * Starts another exchange on the same ring, because a process entered or left.
- * (spec/groups/view-filter.mu:285)
+ * (spec/groups/view-filter.mu:297)
  */
 function nextRound(x: ViewFilterWork): void {
   const { state } = x
   if (!x.asked(41, size(state.members) !== 0)) return // there is no ring yet
-  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '287:28') }))
+  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '299:28') }))
   state.position = x.wrote(43, 0)
   startExchange(x)
 }
 
-/** spec/groups/view-filter.mu:292 */
+/** spec/groups/view-filter.mu:304 */
 function receiveMessage(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
   if (!x.asked(44, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
@@ -918,7 +931,7 @@ function viewOf(
 
 /**
  * Any two quorums must share a node that stores views, so a majority of the participants is required too.
- * (spec/groups/view-filter.mu:224)
+ * (spec/groups/view-filter.mu:236)
  */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
@@ -926,7 +939,7 @@ function mostTakePart({ config, state }: ViewFilterReading): boolean {
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:228 */
+/** spec/groups/view-filter.mu:240 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
@@ -955,90 +968,90 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 108, column: 5, text: 'position := position + 1', field: 'position' },
-  /* 1 */ { kind: 'assign', file, line: 114, column: 5, text: 'become Exchanging', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 115, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file, line: 116, column: 5, text: 'named := None', field: 'named' },
-  /* 4 */ { kind: 'assign', file, line: 117, column: 5, text: 'next := None', field: 'next' },
-  /* 5 */ { kind: 'assign', file, line: 118, column: 5, text: 'ready := {}', field: 'ready' },
-  /* 6 */ { kind: 'when', file, line: 124, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 7 */ { kind: 'when', file, line: 129, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
-  /* 8 */ { kind: 'if', file, line: 133, column: 12, text: 'phase != Blocked or why != reason' },
-  /* 9 */ { kind: 'assign', file, line: 134, column: 9, text: 'become Blocked', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 135, column: 9, text: 'reason := why', field: 'reason' },
-  /* 11 */ { kind: 'assign', file, line: 138, column: 9, text: 'cause := whyNot()', field: 'cause' },
-  /* 12 */ { kind: 'assign', file, line: 139, column: 9, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 140, column: 9, text: 'next := Some(coming)', field: 'next' },
-  /* 14 */ { kind: 'assign', file, line: 141, column: 9, text: 'ready := {}', field: 'ready' },
-  /* 15 */ { kind: 'assign', file, line: 142, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 156, column: 5, text: 'become Stable', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 157, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
-  /* 18 */ { kind: 'assign', file, line: 158, column: 7, text: 'view := Some(coming)', field: 'view' },
-  /* 19 */ { kind: 'assign', file, line: 159, column: 7, text: 'standing := Active', field: 'standing' },
-  /* 20 */ { kind: 'assign', file, line: 160, column: 7, text: 'company := members', field: 'company' },
-  /* 21 */ { kind: 'assign', file, line: 161, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
-  /* 22 */ { kind: 'if', file, line: 164, column: 15, text: 'standing == Active' },
-  /* 23 */ { kind: 'assign', file, line: 165, column: 7, text: 'standing := Evicted', field: 'standing' },
-  /* 24 */ { kind: 'if', file, line: 173, column: 8, text: 'pending != []' },
-  /* 25 */ { kind: 'assign', file, line: 174, column: 5, text: 'pending := []', field: 'pending' },
-  /* 26 */ { kind: 'assign', file, line: 217, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
-  /* 27 */ { kind: 'assign', file, line: 218, column: 5, text: 'early := None', field: 'early' },
-  /* 28 */ { kind: 'assign', file, line: 219, column: 5, text: 'steady := steady and quorate', field: 'steady' },
-  /* 29 */ { kind: 'if', file, line: 250, column: 8, text: 'standing != Evicted' },
-  /* 30 */ { kind: 'assign', file, line: 251, column: 7, text: 'standing := Left', field: 'standing' },
-  /* 31 */ { kind: 'when', file, line: 258, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
-  /* 32 */ { kind: 'when', file, line: 259, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
-  /* 33 */ { kind: 'assign', file, line: 260, column: 5, text: 'reports[peer] := r', field: 'reports' },
-  /* 34 */ { kind: 'when', file, line: 265, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
-  /* 35 */ { kind: 'when', file, line: 266, column: 10, text: 'phase == Installing', reason: 'not asked' },
-  /* 36 */ { kind: 'assign', file, line: 267, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
-  /* 37 */ { kind: 'if', file, line: 268, column: 8, text: 'members subset ready' },
-  /* 38 */ { kind: 'when', file, line: 274, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
-  /* 39 */ { kind: 'when', file, line: 275, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
-  /* 40 */ { kind: 'assign', file, line: 280, column: 5, text: 'named := Some(who)', field: 'named' },
-  /* 41 */ { kind: 'when', file, line: 286, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 42 */ { kind: 'assign', file, line: 287, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
-  /* 43 */ { kind: 'assign', file, line: 288, column: 5, text: 'position := 0', field: 'position' },
-  /* 44 */ { kind: 'when', file, line: 293, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
-  /* 45 */ { kind: 'when', file, line: 294, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
-  /* 46 */ { kind: 'if', file, line: 299, column: 8, text: 'peer == self' },
-  /* 47 */ { kind: 'assign', file, line: 299, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 180, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 49 */ { kind: 'assign', file, line: 181, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 50 */ { kind: 'when', file, line: 185, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 51 */ { kind: 'assign', file, line: 186, column: 5, text: 'closing := true', field: 'closing' },
-  /* 52 */ { kind: 'assign', file, line: 188, column: 5, text: 'company := company & (along + { self })', field: 'company' },
-  /* 53 */ { kind: 'when', file, line: 192, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 54 */ { kind: 'assign', file, line: 193, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
-  /* 55 */ { kind: 'assign', file, line: 194, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 56 */ { kind: 'assign', file, line: 195, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
-  /* 57 */ { kind: 'assign', file, line: 196, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
-  /* 58 */ { kind: 'assign', file, line: 200, column: 5, text: 'closing := false', field: 'closing' },
-  /* 59 */ { kind: 'assign', file, line: 201, column: 5, text: 'position := 0', field: 'position' },
-  /* 60 */ { kind: 'where', file, line: 203, column: 34, text: 'result.ring == ring' },
-  /* 61 */ { kind: 'assign', file, line: 208, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
-  /* 62 */ { kind: 'when', file, line: 209, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
-  /* 63 */ { kind: 'if', file, line: 212, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
-  /* 64 */ { kind: 'when', file, line: 234, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 65 */ { kind: 'if', file, line: 241, column: 12, text: 'peer == self and which == incarnation' },
-  /* 66 */ { kind: 'if', file, line: 306, column: 8, text: 'standing == Evicted or standing == Left' },
-  /* 67 */ { kind: 'assign', file, line: 309, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
-  /* 68 */ { kind: 'where', file, line: 311, column: 23, text: 'phase == Stable and not closing' },
-  /* 69 */ { kind: 'when', file, line: 318, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
-  /* 70 */ { kind: 'when', file, line: 325, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
-  /* 71 */ { kind: 'assign', file, line: 326, column: 5, text: 'standing := Active', field: 'standing' },
-  /* 72 */ { kind: 'where', file, line: 328, column: 21, text: 'v.id == id' },
-  /* 73 */ { kind: 'assign', file, line: 329, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
-  /* 74 */ { kind: 'where', file, line: 331, column: 30, text: 'later(m.view, id)' },
-  /* 75 */ { kind: 'assign', file, line: 331, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
-  /* 76 */ { kind: 'assign', file, line: 332, column: 5, text: 'company := { self }', field: 'company' },
-  /* 77 */ { kind: 'assign', file, line: 333, column: 5, text: 'steady := false', field: 'steady' },
-  /* 78 */ { kind: 'assign', file, line: 338, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 79 */ { kind: 'assign', file, line: 339, column: 5, text: 'standing := Clean', field: 'standing' },
-  /* 80 */ { kind: 'assign', file, line: 340, column: 5, text: 'view := None', field: 'view' },
-  /* 81 */ { kind: 'assign', file, line: 341, column: 5, text: 'company := {}', field: 'company' },
-  /* 82 */ { kind: 'assign', file, line: 342, column: 5, text: 'steady := false', field: 'steady' },
-  /* 83 */ { kind: 'when', file, line: 348, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
+  /* 0 */ { kind: 'assign', file, line: 118, column: 5, text: 'position := position + 1', field: 'position' },
+  /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'become Exchanging', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 3 */ { kind: 'assign', file, line: 126, column: 5, text: 'named := None', field: 'named' },
+  /* 4 */ { kind: 'assign', file, line: 127, column: 5, text: 'next := None', field: 'next' },
+  /* 5 */ { kind: 'assign', file, line: 128, column: 5, text: 'ready := {}', field: 'ready' },
+  /* 6 */ { kind: 'when', file, line: 134, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 7 */ { kind: 'when', file, line: 141, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
+  /* 8 */ { kind: 'if', file, line: 145, column: 12, text: 'phase != Blocked or why != reason' },
+  /* 9 */ { kind: 'assign', file, line: 146, column: 9, text: 'become Blocked', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 147, column: 9, text: 'reason := why', field: 'reason' },
+  /* 11 */ { kind: 'assign', file, line: 150, column: 9, text: 'cause := whyNot()', field: 'cause' },
+  /* 12 */ { kind: 'assign', file, line: 151, column: 9, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 152, column: 9, text: 'next := Some(coming)', field: 'next' },
+  /* 14 */ { kind: 'assign', file, line: 153, column: 9, text: 'ready := {}', field: 'ready' },
+  /* 15 */ { kind: 'assign', file, line: 154, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 168, column: 5, text: 'become Stable', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 169, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
+  /* 18 */ { kind: 'assign', file, line: 170, column: 7, text: 'view := Some(coming)', field: 'view' },
+  /* 19 */ { kind: 'assign', file, line: 171, column: 7, text: 'standing := Active', field: 'standing' },
+  /* 20 */ { kind: 'assign', file, line: 172, column: 7, text: 'company := members', field: 'company' },
+  /* 21 */ { kind: 'assign', file, line: 173, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
+  /* 22 */ { kind: 'if', file, line: 176, column: 15, text: 'standing == Active' },
+  /* 23 */ { kind: 'assign', file, line: 177, column: 7, text: 'standing := Evicted', field: 'standing' },
+  /* 24 */ { kind: 'if', file, line: 185, column: 8, text: 'pending != []' },
+  /* 25 */ { kind: 'assign', file, line: 186, column: 5, text: 'pending := []', field: 'pending' },
+  /* 26 */ { kind: 'assign', file, line: 229, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
+  /* 27 */ { kind: 'assign', file, line: 230, column: 5, text: 'early := None', field: 'early' },
+  /* 28 */ { kind: 'assign', file, line: 231, column: 5, text: 'steady := steady and quorate', field: 'steady' },
+  /* 29 */ { kind: 'if', file, line: 262, column: 8, text: 'standing != Evicted' },
+  /* 30 */ { kind: 'assign', file, line: 263, column: 7, text: 'standing := Left', field: 'standing' },
+  /* 31 */ { kind: 'when', file, line: 270, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
+  /* 32 */ { kind: 'when', file, line: 271, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
+  /* 33 */ { kind: 'assign', file, line: 272, column: 5, text: 'reports[peer] := r', field: 'reports' },
+  /* 34 */ { kind: 'when', file, line: 277, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
+  /* 35 */ { kind: 'when', file, line: 278, column: 10, text: 'phase == Installing', reason: 'not asked' },
+  /* 36 */ { kind: 'assign', file, line: 279, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
+  /* 37 */ { kind: 'if', file, line: 280, column: 8, text: 'members subset ready' },
+  /* 38 */ { kind: 'when', file, line: 286, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
+  /* 39 */ { kind: 'when', file, line: 287, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
+  /* 40 */ { kind: 'assign', file, line: 292, column: 5, text: 'named := Some(who)', field: 'named' },
+  /* 41 */ { kind: 'when', file, line: 298, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 42 */ { kind: 'assign', file, line: 299, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
+  /* 43 */ { kind: 'assign', file, line: 300, column: 5, text: 'position := 0', field: 'position' },
+  /* 44 */ { kind: 'when', file, line: 305, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
+  /* 45 */ { kind: 'when', file, line: 306, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
+  /* 46 */ { kind: 'if', file, line: 311, column: 8, text: 'peer == self' },
+  /* 47 */ { kind: 'assign', file, line: 311, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 192, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 49 */ { kind: 'assign', file, line: 193, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 50 */ { kind: 'when', file, line: 197, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 51 */ { kind: 'assign', file, line: 198, column: 5, text: 'closing := true', field: 'closing' },
+  /* 52 */ { kind: 'assign', file, line: 200, column: 5, text: 'company := company & (along + { self })', field: 'company' },
+  /* 53 */ { kind: 'when', file, line: 204, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 54 */ { kind: 'assign', file, line: 205, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
+  /* 55 */ { kind: 'assign', file, line: 206, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 56 */ { kind: 'assign', file, line: 207, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
+  /* 57 */ { kind: 'assign', file, line: 208, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
+  /* 58 */ { kind: 'assign', file, line: 212, column: 5, text: 'closing := false', field: 'closing' },
+  /* 59 */ { kind: 'assign', file, line: 213, column: 5, text: 'position := 0', field: 'position' },
+  /* 60 */ { kind: 'where', file, line: 215, column: 34, text: 'result.ring == ring' },
+  /* 61 */ { kind: 'assign', file, line: 220, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 62 */ { kind: 'when', file, line: 221, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
+  /* 63 */ { kind: 'if', file, line: 224, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
+  /* 64 */ { kind: 'when', file, line: 246, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 65 */ { kind: 'if', file, line: 253, column: 12, text: 'peer == self and which == incarnation' },
+  /* 66 */ { kind: 'if', file, line: 318, column: 8, text: 'standing == Evicted or standing == Left' },
+  /* 67 */ { kind: 'assign', file, line: 321, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
+  /* 68 */ { kind: 'where', file, line: 323, column: 23, text: 'phase == Stable and not closing' },
+  /* 69 */ { kind: 'when', file, line: 330, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
+  /* 70 */ { kind: 'when', file, line: 337, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
+  /* 71 */ { kind: 'assign', file, line: 338, column: 5, text: 'standing := Active', field: 'standing' },
+  /* 72 */ { kind: 'where', file, line: 340, column: 21, text: 'v.id == id' },
+  /* 73 */ { kind: 'assign', file, line: 341, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
+  /* 74 */ { kind: 'where', file, line: 343, column: 30, text: 'later(m.view, id)' },
+  /* 75 */ { kind: 'assign', file, line: 343, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
+  /* 76 */ { kind: 'assign', file, line: 344, column: 5, text: 'company := { self }', field: 'company' },
+  /* 77 */ { kind: 'assign', file, line: 345, column: 5, text: 'steady := false', field: 'steady' },
+  /* 78 */ { kind: 'assign', file, line: 350, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 79 */ { kind: 'assign', file, line: 351, column: 5, text: 'standing := Clean', field: 'standing' },
+  /* 80 */ { kind: 'assign', file, line: 352, column: 5, text: 'view := None', field: 'view' },
+  /* 81 */ { kind: 'assign', file, line: 353, column: 5, text: 'company := {}', field: 'company' },
+  /* 82 */ { kind: 'assign', file, line: 354, column: 5, text: 'steady := false', field: 'steady' },
+  /* 83 */ { kind: 'when', file, line: 360, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
@@ -1078,7 +1091,7 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:45 */
+/** spec/groups/view-filter.mu:50 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   hears: CameAlong | RingInstalled | Quorum | Heard | ToGroup | LeaveGroup | Returns | Restarted | Name,
   emits: Published | Cast | Judged | Dropped | Gone | Received,

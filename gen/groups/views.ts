@@ -73,11 +73,12 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
 
 /**
  * The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
- * to the local process, which is a client of the node. A node has one such group, with one process in it.
+ * to the local process, which is a client of the node. A node has one such group, with one process in it. A process is *clean* if it
+ * joins without application state.
  *
- * Messages. The filters' messages travel as `FilterMcast` in the ring's total order, after the synchronisation of services. On the
- * wire this is a multicast to a closed process group without members, so corosync orders it and delivers it to no client. Clients use
- * the `View…` signals below.
+ * Messages. The filters' messages travel as `FilterMcast` in the ring's total order. On a new ring they are held until the services
+ * have synchronised. On the wire each is a multicast to a CPG group that no process joins, so corosync orders it and delivers it to no
+ * client. Clients use the `View…` signals below.
  *
  * In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
  * `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
@@ -89,7 +90,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
 const file = 'spec/groups/views.mu'
 const { int, sum } = partialOps(file)
 
-/** The result of a request. The names are those of cs_error_t. (spec/groups/views.mu:20) */
+/** The result of a request. The names are those of cs_error_t. (spec/groups/views.mu:21) */
 export type ViewResult =
   | 'Ok'
   | 'TryAgain'
@@ -102,7 +103,7 @@ export type ViewResult =
 
 /**
  * From a client, which the host identifies by a number: join the group, without state or with the state of `view`.
- * (spec/groups/views.mu:25)
+ * (spec/groups/views.mu:26)
  */
 export type ViewJoin = Rec & {
   readonly kind: 'ViewJoin'
@@ -111,10 +112,10 @@ export type ViewJoin = Rec & {
   readonly view: ViewId | null
 }
 
-/** spec/groups/views.mu:26 */
+/** spec/groups/views.mu:27 */
 export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
 
-/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:28) */
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:29) */
 export type ViewSend = Rec & {
   readonly kind: 'ViewSend'
   readonly client: number
@@ -122,15 +123,15 @@ export type ViewSend = Rec & {
   readonly size: number
 }
 
-/** The client has finalised or disconnected. (spec/groups/views.mu:30) */
+/** The client has finalised or disconnected. (spec/groups/views.mu:31) */
 export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
 
-/** To a client: the result of its last request. (spec/groups/views.mu:33) */
+/** To a client: the result of its last request. (spec/groups/views.mu:34) */
 export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
 
 /**
  * To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
- * (spec/groups/views.mu:35)
+ * (spec/groups/views.mu:36)
  */
 export type ViewEvent = Rec & {
   readonly kind: 'ViewEvent'
@@ -139,7 +140,7 @@ export type ViewEvent = Rec & {
   readonly event: Event
 }
 
-/** spec/groups/views.mu:36 */
+/** spec/groups/views.mu:37 */
 export type ViewDeliver = Rec & {
   readonly kind: 'ViewDeliver'
   readonly client: number
@@ -148,19 +149,19 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-/** spec/groups/views.mu:37 */
+/** spec/groups/views.mu:38 */
 export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
 
-/** To a client: its leave is complete. (spec/groups/views.mu:39) */
+/** To a client: its leave is complete. (spec/groups/views.mu:40) */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
 
 /**
  * The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
- * (spec/groups/views.mu:42)
+ * (spec/groups/views.mu:43)
  */
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
-/** spec/groups/views.mu:43 */
+/** spec/groups/views.mu:44 */
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
 
 export const ViewResultShape: EnumShape = {
@@ -305,10 +306,13 @@ export interface ViewsConfig {
 }
 
 export interface ViewsState {
+  /** The local process, from its join until its leave is complete. */
   readonly ours: Process | null
   /** The last process with state was evicted, and no clean process has joined since. */
   readonly evicted: boolean
-  /** The sizes of its messages that have not come back yet, overhead included. */
+  /**
+   * The sizes of the process's messages that have not been delivered back to this node yet, including their headers.
+   */
   readonly owed: List<number>
   readonly ring: Ring | null
   readonly synchronised: boolean
@@ -368,7 +372,7 @@ function react(name: string): Reaction<ViewsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/views.mu:72 */
+/** spec/groups/views.mu:74 */
 function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): void {
   const { state } = x
   const result = admission(x, client, group, known)
@@ -383,7 +387,7 @@ function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): voi
   }
 }
 
-/** spec/groups/views.mu:105 */
+/** spec/groups/views.mu:108 */
 function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const { state } = x
   const one = state.ours
@@ -402,7 +406,7 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   }
 }
 
-/** spec/groups/views.mu:114 */
+/** spec/groups/views.mu:117 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
   if (!x.asked(7, state.ours !== null)) return x.refuse(7) // its process is not in the group
@@ -414,7 +418,7 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   } else {}
 }
 
-/** spec/groups/views.mu:130 */
+/** spec/groups/views.mu:133 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
   const one = state.ours
@@ -424,7 +428,7 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
         const result = capacity(x, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
         if (!x.asked(10, result === 'Ok')) return x.refuse(10) // the message is too large, or the send queue is full
-        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '136:30')))
+        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '139:30')))
         x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
         break matched
       }
@@ -436,7 +440,7 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/groups/views.mu:150 */
+/** spec/groups/views.mu:153 */
 function onPublished(x: ViewsWork, { position, event }: Published): void {
   const { state } = x
   if (!x.asked(12, state.ours !== null)) return x.refuse(12) // nobody is in the group here
@@ -454,7 +458,7 @@ function onPublished(x: ViewsWork, { position, event }: Published): void {
   } else {}
 }
 
-/** spec/groups/views.mu:161 */
+/** spec/groups/views.mu:164 */
 function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received): void {
   const { self, state } = x
   if (x.asked(16, from2 === self)) {
@@ -467,7 +471,7 @@ function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received):
   } else {}
 }
 
-/** spec/groups/views.mu:166 */
+/** spec/groups/views.mu:169 */
 function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   const { state } = x
   state.owed = x.wrote(19, List.of<number>())
@@ -478,7 +482,7 @@ function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   } else {}
 }
 
-/** spec/groups/views.mu:171 */
+/** spec/groups/views.mu:174 */
 function onGone(x: ViewsWork): void {
   const { state } = x
   if (!x.asked(21, state.ours !== null)) return x.refuse(21) // no leave is pending
@@ -490,7 +494,7 @@ function onGone(x: ViewsWork): void {
   } else {}
 }
 
-/** spec/groups/views.mu:179 */
+/** spec/groups/views.mu:182 */
 function onCast(x: ViewsWork, { message }: Cast): void {
   const { config, state } = x
   if (!x.asked(24, config.group !== null)) return x.refuse(24) // this node has no group with views
@@ -504,7 +508,7 @@ function onCast(x: ViewsWork, { message }: Cast): void {
   } else {}
 }
 
-/** spec/groups/views.mu:187 */
+/** spec/groups/views.mu:190 */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
   if (!x.asked(27, payload.kind === 'FilterMcast')) return x.refuse(27) // of another service
@@ -517,7 +521,7 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
 
 /**
  * This machine forwards configuration changes, so that the filter receives them in order with the messages.
- * (spec/groups/views.mu:192)
+ * (spec/groups/views.mu:195)
  */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   const { config } = x
@@ -525,7 +529,7 @@ function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/groups/views.mu:196 */
+/** spec/groups/views.mu:199 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { config, state } = x
   if (!x.asked(30, config.group !== null)) return x.refuse(30) // this node has no group with views
@@ -534,7 +538,7 @@ function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/groups/views.mu:202 */
+/** spec/groups/views.mu:205 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { config, state } = x
   // views are disabled, or the ring is an earlier one
@@ -549,7 +553,7 @@ function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   state.held = x.wrote(35, List.of<GroupMessage>())
 }
 
-/** spec/groups/views.mu:211 */
+/** spec/groups/views.mu:214 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
   if (!x.asked(36, config.group !== null)) return x.refuse(36) // this node has no group with views
@@ -562,7 +566,7 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
 
 /**
  * An evicted process leaves without a message, because the other nodes have already excluded it.
- * (spec/groups/views.mu:120)
+ * (spec/groups/views.mu:123)
  */
 function beginLeave(x: ViewsWork, one: Process): void {
   const { state } = x
@@ -575,7 +579,7 @@ function beginLeave(x: ViewsWork, one: Process): void {
   }
 }
 
-/** spec/groups/views.mu:86 */
+/** spec/groups/views.mu:88 */
 function admission(x: ViewsReading, client: number, group: string, known: ViewId | null): ViewResult {
   const { config, state } = x
   if (config.group === null) {
@@ -602,8 +606,8 @@ function admission(x: ViewsReading, client: number, group: string, known: ViewId
 }
 
 /**
- * Checks a join with state. After an eviction only a clean process may join, and the view cannot belong to a future ring.
- * (spec/groups/views.mu:100)
+ * Checks a join with state. After an eviction only a clean process may join, and the view's lineage cannot have started on a
+ * later ring than the current one. (spec/groups/views.mu:103)
  */
 function checkRejoin({ state }: ViewsReading, view: ViewId): ViewResult {
   const now = state.ring
@@ -611,12 +615,12 @@ function checkRejoin({ state }: ViewsReading, view: ViewId): ViewResult {
   return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/groups/views.mu:143 */
+/** spec/groups/views.mu:146 */
 function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
     : size(state.owed) !== 0 &&
-        int(int(sum(state.owed, '145:28') + bytes, '145:28') + overhead, '145:28') > config.underWay
+        int(int(sum(state.owed, '148:28') + bytes, '148:28') + overhead, '148:28') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -634,44 +638,44 @@ const settings: Settings<ViewsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 121, column: 8, text: 'one.presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 122, column: 7, text: 'ours := None', field: 'ours' },
-  /* 2 */ { kind: 'assign', file, line: 125, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
-  /* 3 */ { kind: 'when', file, line: 75, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 4 */ { kind: 'assign', file, line: 76, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
-  /* 5 */ { kind: 'assign', file, line: 79, column: 9, text: 'evicted := false', field: 'evicted' },
-  /* 6 */ { kind: 'where', file, line: 107, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 7 */ { kind: 'when', file, line: 115, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
-  /* 8 */ { kind: 'when', file, line: 115, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
-  /* 9 */ { kind: 'where', file, line: 132, column: 23, text: 'one.client == client and one.presence == Present' },
-  /* 10 */ { kind: 'when', file, line: 135, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
-  /* 11 */ { kind: 'assign', file, line: 136, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
-  /* 12 */ { kind: 'when', file, line: 151, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 13 */ { kind: 'assign', file, line: 154, column: 9, text: 'evicted := true', field: 'evicted' },
-  /* 14 */ { kind: 'if', file, line: 155, column: 12, text: 'one.presence == Present' },
-  /* 15 */ { kind: 'assign', file, line: 155, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
-  /* 16 */ { kind: 'if', file, line: 162, column: 8, text: 'from == self' },
-  /* 17 */ { kind: 'assign', file, line: 162, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
-  /* 18 */ { kind: 'when', file, line: 163, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 19 */ { kind: 'assign', file, line: 167, column: 5, text: 'owed := []', field: 'owed' },
-  /* 20 */ { kind: 'when', file, line: 168, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 21 */ { kind: 'when', file, line: 172, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'no leave is pending' },
-  /* 22 */ { kind: 'when', file, line: 172, column: 32, text: 'one.presence == Going', reason: 'no leave is pending' },
-  /* 23 */ { kind: 'assign', file, line: 173, column: 5, text: 'ours := None', field: 'ours' },
-  /* 24 */ { kind: 'when', file, line: 180, column: 10, text: 'config.group is Some(group)', reason: 'this node has no group with views' },
-  /* 25 */ { kind: 'if', file, line: 181, column: 8, text: 'synchronised' },
-  /* 26 */ { kind: 'assign', file, line: 184, column: 7, text: 'held := append(held, message)', field: 'held' },
-  /* 27 */ { kind: 'when', file, line: 188, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
-  /* 28 */ { kind: 'when', file, line: 188, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
-  /* 29 */ { kind: 'when', file, line: 193, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
-  /* 30 */ { kind: 'when', file, line: 197, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
-  /* 31 */ { kind: 'assign', file, line: 198, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 32 */ { kind: 'assign', file, line: 199, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 33 */ { kind: 'when', file, line: 203, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
-  /* 34 */ { kind: 'assign', file, line: 204, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 35 */ { kind: 'assign', file, line: 208, column: 5, text: 'held := []', field: 'held' },
-  /* 36 */ { kind: 'when', file, line: 212, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
-  /* 37 */ { kind: 'when', file, line: 213, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
+  /* 0 */ { kind: 'if', file, line: 124, column: 8, text: 'one.presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 125, column: 7, text: 'ours := None', field: 'ours' },
+  /* 2 */ { kind: 'assign', file, line: 128, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
+  /* 3 */ { kind: 'when', file, line: 77, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 4 */ { kind: 'assign', file, line: 78, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
+  /* 5 */ { kind: 'assign', file, line: 81, column: 9, text: 'evicted := false', field: 'evicted' },
+  /* 6 */ { kind: 'where', file, line: 110, column: 23, text: 'one.client == client and one.presence != Going' },
+  /* 7 */ { kind: 'when', file, line: 118, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 8 */ { kind: 'when', file, line: 118, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 9 */ { kind: 'where', file, line: 135, column: 23, text: 'one.client == client and one.presence == Present' },
+  /* 10 */ { kind: 'when', file, line: 138, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 11 */ { kind: 'assign', file, line: 139, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
+  /* 12 */ { kind: 'when', file, line: 154, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 13 */ { kind: 'assign', file, line: 157, column: 9, text: 'evicted := true', field: 'evicted' },
+  /* 14 */ { kind: 'if', file, line: 158, column: 12, text: 'one.presence == Present' },
+  /* 15 */ { kind: 'assign', file, line: 158, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
+  /* 16 */ { kind: 'if', file, line: 165, column: 8, text: 'from == self' },
+  /* 17 */ { kind: 'assign', file, line: 165, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
+  /* 18 */ { kind: 'when', file, line: 166, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 19 */ { kind: 'assign', file, line: 170, column: 5, text: 'owed := []', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 171, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 21 */ { kind: 'when', file, line: 175, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'no leave is pending' },
+  /* 22 */ { kind: 'when', file, line: 175, column: 32, text: 'one.presence == Going', reason: 'no leave is pending' },
+  /* 23 */ { kind: 'assign', file, line: 176, column: 5, text: 'ours := None', field: 'ours' },
+  /* 24 */ { kind: 'when', file, line: 183, column: 10, text: 'config.group is Some(group)', reason: 'this node has no group with views' },
+  /* 25 */ { kind: 'if', file, line: 184, column: 8, text: 'synchronised' },
+  /* 26 */ { kind: 'assign', file, line: 187, column: 7, text: 'held := append(held, message)', field: 'held' },
+  /* 27 */ { kind: 'when', file, line: 191, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
+  /* 28 */ { kind: 'when', file, line: 191, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
+  /* 29 */ { kind: 'when', file, line: 196, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
+  /* 30 */ { kind: 'when', file, line: 200, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
+  /* 31 */ { kind: 'assign', file, line: 201, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 32 */ { kind: 'assign', file, line: 202, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 33 */ { kind: 'when', file, line: 206, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
+  /* 34 */ { kind: 'assign', file, line: 207, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 35 */ { kind: 'assign', file, line: 211, column: 5, text: 'held := []', field: 'held' },
+  /* 36 */ { kind: 'when', file, line: 215, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
+  /* 37 */ { kind: 'when', file, line: 216, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {
@@ -688,7 +692,7 @@ const rules: Rules<ViewsConfig, ViewsState> = {
   draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
 }
 
-/** spec/groups/views.mu:51 */
+/** spec/groups/views.mu:52 */
 export const Views: Machine<ViewsConfig, ViewsState, {
   hears: ViewJoin
     | ViewLeave

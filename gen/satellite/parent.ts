@@ -186,6 +186,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * delivered, and acts as a fencing token: a satellite accepts only increasing epochs.
  * - A `NumberedMessage` is a message from a satellite, and an *incarnation* is one run of a satellite's daemon.
  * - The *replay buffer*, or log, holds a bounded number of recent events. It is replayed to a satellite that changes its parent.
+ * - A parent's *report* is its `SyncSummary`. A satellite is *absent* while it is assigned to no parent.
  *
  * A normal run:
  *
@@ -213,7 +214,8 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - The log and the number of claims in progress are bounded (`bounded`).
  * - Liveness: a satellite that loses its parent gets another (`adopted`, in `SatellitesAdopted`).
  *
- * There may be thousands of satellites. Only a new ring, a reload, a command and the timer `retryTimer` iterate over all of them.
+ * There may be thousands of satellites. Only a new ring, a change of quorum, a reload, a command and the timers `retryTimer` and
+ * `grace` iterate over all of them.
  *
  * This file has the state, and dispatches the parents' messages. The other handlers are in these parts, in satellite/parent/:
  *
@@ -292,7 +294,8 @@ export interface ParentConfig {
   /** The satellites, each with its preferred parents, the most preferred first. */
   readonly satellites: SortedMap<NodeId, List<NodeId>>
   /**
-   * The parents and their capacities. Reports of other members are not waited for. If empty, every member is a parent without limit.
+   * The parents and their capacities. The state exchange does not wait for members that are not listed. If the map is empty, every
+   * member is a parent of unlimited capacity.
    */
   readonly parents: SortedMap<NodeId, number>
   /** The limit on satellites that this parent has claimed and not yet bound. */
@@ -318,7 +321,10 @@ export interface ParentState {
   readonly ring: Ring
   /** Its members. They never include satellites. */
   readonly members: SortedSet<NodeId>
-  /** The index of the current `SequenceNumber`. It counts the parents' messages and the events for the log. */
+  /**
+   * The index of the current `SequenceNumber`. It counts the parents' messages and the events for the log. On a new ring it is
+   * negative until the first state exchange ends.
+   */
   readonly index: number
   /**
    * The `part` of the current `SequenceNumber`: the lowest id in `transitionalSet`, from a transitional configuration until the next
@@ -329,14 +335,19 @@ export interface ParentState {
   readonly alike: SortedSet<NodeId>
   /** True between a transitional configuration and the next ring. */
   readonly ending: boolean
-  /** The message now being delivered is not delivered by all members. */
+  /**
+   * The message now being delivered is a fragmented one that was begun on an earlier ring. Members that lack its beginning do not
+   * deliver it.
+   */
   readonly straggling: boolean
   /**
    * An offset added to the ring's sequence number in each `SequenceNumber`. Ring ids restart if the members lose their stored state,
    * but satellites accept only increasing epochs (see `raiseRingOffset`).
    */
   readonly lead: number
-  /** The local votequorum's verdict. Decisions use `quorum()` instead. */
+  /**
+   * The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
+   */
   readonly quorate: boolean
   /** Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began. */
   readonly round: number
@@ -373,7 +384,7 @@ export interface ParentState {
   readonly sessions: SortedMap<NodeId, Session>
   /** Those of them that are up to date, and receive each new log entry. */
   readonly open: SortedSet<NodeId>
-  /** Those of them that sent `OutboxReport`, and so understand `Relayed`. */
+  /** The satellites in `sessions` that sent `OutboxReport`, and so understand `Relayed`. */
   readonly stamping: SortedSet<NodeId>
   /**
    * Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
@@ -418,7 +429,10 @@ export interface ParentState {
    * The absent satellite that was retried last. Only the parent with the lowest id drives retries, and uses this and the next two.
    */
   readonly cursor: NodeId | null
-  /** The number of passes over all absent satellites, modulo 4. */
+  /**
+   * The number of passes over all absent satellites, modulo 4. If many are absent, only in every fourth pass may all parents try
+   * each.
+   */
   readonly sweep: number
   /** The number of absent satellites that have returned since the last retry. */
   readonly found: number
@@ -775,11 +789,11 @@ function onGrace(x: ParentWork): void {
   recordGap(x)
 }
 
-/** Collects the reports and the table of the state exchange. (spec/satellite/parent.mu:210) */
+/** Collects the reports and the table of the state exchange. (spec/satellite/parent.mu:217) */
 function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(190, !uneven(x))) return x.refuse(190) // the message belongs to an earlier ring
-  state.index = x.wrote(191, int(state.index + 1, '212:14'))
+  state.index = x.wrote(191, int(state.index + 1, '219:14'))
   if (content.kind === 'Brings') {
     const { ring: theirs, round: since, stance: summary } = content
     // the report belongs to an earlier round, or is not needed
@@ -807,7 +821,7 @@ function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): v
       }),
     )
     if (x.asked(198, complete)) {
-      finishSync(x, valueAt(state.reports, from2, '226:34'), state.incoming)
+      finishSync(x, valueAt(state.reports, from2, '233:34'), state.incoming)
     }
   } else if (content.kind === 'Standing') {
     const { ring: theirs3, report } = content
@@ -825,12 +839,12 @@ function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): v
 
 /**
  * Without quorum, only the messages that can restart the state exchange are applied.
- * (spec/satellite/parent.mu:240)
+ * (spec/satellite/parent.mu:247)
  */
 function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(200, !uneven(x))) return x.refuse(200) // the message belongs to an earlier ring
-  state.index = x.wrote(201, int(state.index + 1, '242:14'))
+  state.index = x.wrote(201, int(state.index + 1, '249:14'))
   if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
     updateQuorum(x, from2, now)
@@ -849,12 +863,12 @@ function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void
 
 /**
  * The replicated state machine: every parent applies each message at the same sequence number.
- * (spec/satellite/parent.mu:256)
+ * (spec/satellite/parent.mu:263)
  */
 function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { self, state } = x
   if (!x.asked(203, !uneven(x))) return x.refuse(203) // the message belongs to an earlier ring
-  state.index = x.wrote(204, int(state.index + 1, '258:14'))
+  state.index = x.wrote(204, int(state.index + 1, '265:14'))
   state.at = x.wrote(205, here(x))
   matched: {
     if (content.kind === 'Says') {
@@ -887,8 +901,8 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '271:9'), {
-              tried: union(valueAt(state.known, s4, '271:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '278:9'), {
+              tried: union(valueAt(state.known, s4, '278:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -903,7 +917,7 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
         unassign(x, s5)
         state.known = x.wrote(
           211,
-          put(state.known, s5, alter(valueAt(state.known, s5, '277:21'), { tried: state.members, gone: true })),
+          put(state.known, s5, alter(valueAt(state.known, s5, '284:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -2399,7 +2413,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   )
 }
 
-/** The current sequence number. (spec/satellite/parent.mu:193) */
+/** The current sequence number. (spec/satellite/parent.mu:199) */
 function here(x: ParentReading): Place {
   const { state } = x
   return Place$({ ring: leading(x), index: state.index, part: state.part })
@@ -2407,31 +2421,31 @@ function here(x: ParentReading): Place {
 
 /**
  * The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
- * (spec/satellite/parent.mu:195)
+ * (spec/satellite/parent.mu:201)
  */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '195:75') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '201:75') })
 }
 
 /**
- * Whether counting the current delivery would make this parent's index differ from those of other members.
- * (spec/satellite/parent.mu:197)
+ * Whether counting the current delivery would make this parent's index differ from those of other members. A negative index may
+ * differ, because the state exchange resets it. (spec/satellite/parent.mu:204)
  */
 function uneven({ state }: ParentReading): boolean {
   return state.straggling && state.index >= 0
 }
 
-/** The sequence number of the newest log entry. (spec/satellite/parent.mu:199) */
+/** The sequence number of the newest log entry. (spec/satellite/parent.mu:206) */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '199:73').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '206:73').place
 }
 
-/** The owner of a satellite. A satellite that is not in the table has none. (spec/satellite/parent.mu:201) */
+/** The owner of a satellite. A satellite that is not in the table has none. (spec/satellite/parent.mu:208) */
 function ownerOf({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? newEntry()).whose
 }
 
-/** The load and capacity of each parent. (spec/satellite/parent.mu:203) */
+/** The load and capacity of each parent. (spec/satellite/parent.mu:210) */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
@@ -2727,33 +2741,33 @@ const sites: readonly Site[] = [
   /* 187 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 76, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 188 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 77, column: 8, text: 'reportedParents is Some(_)' },
   /* 189 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 212, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 190 */ { kind: 'when', file, line: 211, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 191 */ { kind: 'assign', file, line: 212, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 192 */ { kind: 'when', file, line: 215, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
-  /* 193 */ { kind: 'if', file, line: 217, column: 12, text: 'reports == {}' },
-  /* 194 */ { kind: 'assign', file, line: 218, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
-  /* 195 */ { kind: 'assign', file, line: 220, column: 9, text: 'reports[from] := summary', field: 'reports' },
-  /* 196 */ { kind: 'when', file, line: 224, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
-  /* 197 */ { kind: 'assign', file, line: 225, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 198 */ { kind: 'if', file, line: 226, column: 12, text: 'complete' },
-  /* 199 */ { kind: 'if', file, line: 230, column: 12, text: 'source == None' },
-  /* 200 */ { kind: 'when', file, line: 241, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 201 */ { kind: 'assign', file, line: 242, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 202 */ { kind: 'if', file, line: 247, column: 12, text: 'quorum()' },
-  /* 203 */ { kind: 'when', file, line: 257, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 204 */ { kind: 'assign', file, line: 258, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 205 */ { kind: 'assign', file, line: 259, column: 5, text: 'at := here()', field: 'at' },
-  /* 206 */ { kind: 'where', file, line: 263, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
-  /* 207 */ { kind: 'where', file, line: 269, column: 30, text: 'isOwner(from, s, epoch)' },
-  /* 208 */ { kind: 'if', file, line: 270, column: 12, text: 'ownerOf(s) is Held(_, _)' },
-  /* 209 */ { kind: 'assign', file, line: 271, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 210 */ { kind: 'where', file, line: 275, column: 41, text: 'isOwner(from, s, epoch)' },
-  /* 211 */ { kind: 'assign', file, line: 277, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 212 */ { kind: 'where', file, line: 281, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
-  /* 213 */ { kind: 'if', file, line: 285, column: 12, text: 'from == self' },
-  /* 214 */ { kind: 'if', file, line: 291, column: 12, text: 'from == self' },
-  /* 215 */ { kind: 'if', file, line: 298, column: 12, text: 'not quorum()' },
-  /* 216 */ { kind: 'if', file, line: 304, column: 8, text: 'intact and content != RestartSync' },
+  /* 190 */ { kind: 'when', file, line: 218, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 191 */ { kind: 'assign', file, line: 219, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 192 */ { kind: 'when', file, line: 222, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
+  /* 193 */ { kind: 'if', file, line: 224, column: 12, text: 'reports == {}' },
+  /* 194 */ { kind: 'assign', file, line: 225, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
+  /* 195 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from] := summary', field: 'reports' },
+  /* 196 */ { kind: 'when', file, line: 231, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
+  /* 197 */ { kind: 'assign', file, line: 232, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 198 */ { kind: 'if', file, line: 233, column: 12, text: 'complete' },
+  /* 199 */ { kind: 'if', file, line: 237, column: 12, text: 'source == None' },
+  /* 200 */ { kind: 'when', file, line: 248, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 201 */ { kind: 'assign', file, line: 249, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 202 */ { kind: 'if', file, line: 254, column: 12, text: 'quorum()' },
+  /* 203 */ { kind: 'when', file, line: 264, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 204 */ { kind: 'assign', file, line: 265, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 205 */ { kind: 'assign', file, line: 266, column: 5, text: 'at := here()', field: 'at' },
+  /* 206 */ { kind: 'where', file, line: 270, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
+  /* 207 */ { kind: 'where', file, line: 276, column: 30, text: 'isOwner(from, s, epoch)' },
+  /* 208 */ { kind: 'if', file, line: 277, column: 12, text: 'ownerOf(s) is Held(_, _)' },
+  /* 209 */ { kind: 'assign', file, line: 278, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 210 */ { kind: 'where', file, line: 282, column: 41, text: 'isOwner(from, s, epoch)' },
+  /* 211 */ { kind: 'assign', file, line: 284, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 212 */ { kind: 'where', file, line: 288, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
+  /* 213 */ { kind: 'if', file, line: 292, column: 12, text: 'from == self' },
+  /* 214 */ { kind: 'if', file, line: 298, column: 12, text: 'from == self' },
+  /* 215 */ { kind: 'if', file, line: 305, column: 12, text: 'not quorum()' },
+  /* 216 */ { kind: 'if', file, line: 311, column: 8, text: 'intact and content != RestartSync' },
   /* 217 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 59, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
   /* 218 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 61, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
   /* 219 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 62, column: 8, text: 'uneven()' },
@@ -2866,7 +2880,7 @@ const rules: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite/parent.mu:59 */
+/** spec/satellite/parent.mu:61 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional
     | Straggling

@@ -168,7 +168,7 @@ export type Release = Rec & { readonly kind: 'Release' }
 export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
 
 /**
- * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
+ * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
  * (spec/satellite/satellite.mu:84)
  */
 export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
@@ -264,14 +264,14 @@ export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: No
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
 
 /**
- * This member uses an earlier protocol between parents, and is made to release its satellites.
- * (spec/satellite/satellite.mu:129)
+ * The ring member `node` uses an earlier protocol between parents. It is told that there is no quorum, so that it releases its
+ * satellites. (spec/satellite/satellite.mu:130)
  */
 export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
 /**
  * From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
- * (spec/satellite/satellite.mu:132)
+ * (spec/satellite/satellite.mu:133)
  */
 export type SatellitesReloaded = Rec & {
   readonly kind: 'SatellitesReloaded'
@@ -280,7 +280,7 @@ export type SatellitesReloaded = Rec & {
 
 /**
  * An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
- * (spec/satellite/satellite.mu:134)
+ * (spec/satellite/satellite.mu:135)
  */
 export type Steering =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
@@ -288,7 +288,7 @@ export type Steering =
   | Rec & { readonly kind: 'UndrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'Rebalance' }
 
-/** Submits an operator's command. (spec/satellite/satellite.mu:140) */
+/** Submits an operator's command. (spec/satellite/satellite.mu:141) */
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
   readonly request: number
@@ -297,7 +297,7 @@ export type SteerSatellites = Rec & {
 
 /**
  * The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
- * (spec/satellite/satellite.mu:142)
+ * (spec/satellite/satellite.mu:143)
  */
 export type SatellitesSteered = Rec & {
   readonly kind: 'SatellitesSteered'
@@ -603,7 +603,7 @@ const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Saying$ = maker<Saying>('number', 'payload')
 const Up$ = maker<Up>('kind', 'saying')
 
-/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:145) */
+/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:146) */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
@@ -611,8 +611,8 @@ export function precedes(one: Place, other: Place): boolean {
 }
 
 /**
- * Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
- * (spec/satellite/satellite.mu:151)
+ * Removes the size of the whole message from a fragment, as the ring does on delivery. Parents and satellites of all versions can
+ * read the result. (spec/satellite/satellite.mu:153)
  */
 export function asDelivered(payload: Payload): Payload {
   if (payload.kind === 'GroupFragmentOf') {
@@ -622,7 +622,7 @@ export function asDelivered(payload: Payload): Payload {
   return payload
 }
 
-/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:157) */
+/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:159) */
 export function withJoinOrLeave(processes: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
@@ -635,14 +635,14 @@ export function withJoinOrLeave(processes: SortedSet<GroupPid>, payload: Payload
   return processes
 }
 
-/** spec/satellite/satellite.mu:163 */
+/** spec/satellite/satellite.mu:165 */
 export function isJoinOrLeave(payload: Payload): boolean {
   return payload.kind === 'ProcJoin' || payload.kind === 'ProcLeave'
 }
 
 /**
  * Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
- * they may have been undone since. (spec/satellite/satellite.mu:167)
+ * they may have been undone since. (spec/satellite/satellite.mu:169)
  */
 export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: Payload): boolean {
   if (previous !== null) return same(previous.born, messageId.born) &&
@@ -651,7 +651,7 @@ export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: P
   return false
 }
 
-/** The id to remember after a delivery. (spec/satellite/satellite.mu:172) */
+/** The id to remember after a delivery. (spec/satellite/satellite.mu:174) */
 export function laterId(previous: Stamp | null, messageId: Stamp): Stamp {
   if (previous !== null) {
     if (same(previous.born, messageId.born) && previous.number > messageId.number) {
@@ -780,13 +780,13 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/satellite.mu:211 */
+/** spec/satellite/satellite.mu:213 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(9, int(state.life + 1, '211:29'))
+  state.life = x.wrote(9, int(state.life + 1, '213:29'))
 }
 
-/** spec/satellite/satellite.mu:213 */
+/** spec/satellite/satellite.mu:215 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   const reached = precedes(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
@@ -803,7 +803,7 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     x.become(15, 'Bound')
     const acknowledged: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '224:58').number - 1, '224:58')
+      : int(itemAt(state.owed, 0, '226:58').number - 1, '226:58')
     const changes = new List<Saying>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
     state.born = x.wrote(16, state.born ?? theirs)
     x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled: acknowledged, changes }) }), peer)
@@ -820,21 +820,21 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite/satellite.mu:239 */
+/** spec/satellite/satellite.mu:241 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(18, state.parent === peer)) return x.refuse(18) // the peer is not the current parent
   detach(x)
 }
 
-/** spec/satellite/satellite.mu:244 */
+/** spec/satellite/satellite.mu:246 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
   detach(x)
 }
 
-/** spec/satellite/satellite.mu:262 */
+/** spec/satellite/satellite.mu:264 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
   if (!x.asked(20, !state.leaving)) return x.refuse(20) // the satellite is already shutting down
@@ -848,12 +848,12 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:273 */
+/** spec/satellite/satellite.mu:275 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite/satellite.mu:281 */
+/** spec/satellite/satellite.mu:283 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -867,7 +867,7 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/satellite/satellite.mu:307 */
+/** spec/satellite/satellite.mu:309 */
 function onDown(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, number: number2 }: Down,
@@ -883,7 +883,7 @@ function onDown(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:314 */
+/** spec/satellite/satellite.mu:316 */
 function onRelayed(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, stamp: messageId }: Relayed,
@@ -902,7 +902,7 @@ function onRelayed(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:331 */
+/** spec/satellite/satellite.mu:333 */
 function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
@@ -911,7 +911,7 @@ function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void
 
 /**
  * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
- * (spec/satellite/satellite.mu:338)
+ * (spec/satellite/satellite.mu:340)
  */
 function onRoster(
   x: SatelliteWork,
@@ -953,7 +953,7 @@ function onRoster(
   }
 }
 
-/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:251) */
+/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:253) */
 function detach(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -966,7 +966,7 @@ function detach(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:275 */
+/** spec/satellite/satellite.mu:277 */
 function reportQuorum(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -977,11 +977,11 @@ function reportQuorum(x: SatelliteWork, quorate: boolean): void {
 
 /**
  * Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
- * (spec/satellite/satellite.mu:292)
+ * (spec/satellite/satellite.mu:294)
  */
 function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '293:14'))
+  state.count = x.wrote(3, int(state.count + 1, '295:14'))
   const numbered = Saying$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, numbered))
   sendUpstream(x, numbered)
@@ -989,7 +989,7 @@ function enqueue(x: SatelliteWork, payload: Payload): void {
 
 /**
  * Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
- * (spec/satellite/satellite.mu:300)
+ * (spec/satellite/satellite.mu:302)
  */
 function sendUpstream(x: SatelliteWork, numbered: Saying): void {
   const { state } = x
@@ -1003,7 +1003,7 @@ function sendUpstream(x: SatelliteWork, numbered: Saying): void {
 
 /**
  * Handles one of this satellite's own messages that has been delivered back.
- * (spec/satellite/satellite.mu:326)
+ * (spec/satellite/satellite.mu:328)
  */
 function acknowledge(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
@@ -1018,47 +1018,47 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 252, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 253, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 256, column: 8, text: 'armed(leaveTimeout)' },
-  /* 3 */ { kind: 'assign', file, line: 293, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 295, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
-  /* 5 */ { kind: 'when', file, line: 301, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 6 */ { kind: 'when', file, line: 301, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 7 */ { kind: 'assign', file, line: 327, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
-  /* 8 */ { kind: 'assign', file, line: 328, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
-  /* 9 */ { kind: 'assign', file, line: 211, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
-  /* 10 */ { kind: 'if', file, line: 216, column: 8, text: 'precedes(reached, theirs) and not leaving' },
-  /* 11 */ { kind: 'if', file, line: 218, column: 10, text: 'other != None' },
-  /* 12 */ { kind: 'assign', file, line: 219, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
-  /* 13 */ { kind: 'if', file, line: 221, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 14 */ { kind: 'assign', file, line: 222, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 15 */ { kind: 'assign', file, line: 223, column: 7, text: 'become Bound', field: 'phase' },
-  /* 16 */ { kind: 'assign', file, line: 226, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
-  /* 17 */ { kind: 'if', file, line: 234, column: 10, text: 'other == None and not leaving' },
-  /* 18 */ { kind: 'when', file, line: 240, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 19 */ { kind: 'when', file, line: 245, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 20 */ { kind: 'when', file, line: 263, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
-  /* 21 */ { kind: 'assign', file, line: 264, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 22 */ { kind: 'when', file, line: 308, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 23 */ { kind: 'assign', file, line: 309, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 24 */ { kind: 'if', file, line: 311, column: 8, text: 'from == self' },
-  /* 25 */ { kind: 'when', file, line: 315, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 26 */ { kind: 'assign', file, line: 316, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 27 */ { kind: 'when', file, line: 318, column: 10, text: 'not isDuplicate(get(deliveredIds, from), messageId, payload)', reason: 'the message was delivered before a gap' },
-  /* 28 */ { kind: 'assign', file, line: 319, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
-  /* 29 */ { kind: 'if', file, line: 320, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'when', file, line: 332, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 31 */ { kind: 'assign', file, line: 333, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 32 */ { kind: 'when', file, line: 339, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 33 */ { kind: 'assign', file, line: 340, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 34 */ { kind: 'if', file, line: 341, column: 8, text: 'gap' },
-  /* 35 */ { kind: 'if', file, line: 344, column: 10, text: 'numbered.number <= deliveredUpTo' },
-  /* 36 */ { kind: 'if', file, line: 347, column: 12, text: 'gap' },
-  /* 37 */ { kind: 'if', file, line: 352, column: 8, text: 'fresh' },
-  /* 38 */ { kind: 'assign', file, line: 356, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 39 */ { kind: 'assign', file, line: 357, column: 5, text: 'members := all', field: 'members' },
-  /* 40 */ { kind: 'if', file, line: 361, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 254, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 255, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 258, column: 8, text: 'armed(leaveTimeout)' },
+  /* 3 */ { kind: 'assign', file, line: 295, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 297, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
+  /* 5 */ { kind: 'when', file, line: 303, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 6 */ { kind: 'when', file, line: 303, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 7 */ { kind: 'assign', file, line: 329, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
+  /* 8 */ { kind: 'assign', file, line: 330, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
+  /* 9 */ { kind: 'assign', file, line: 213, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
+  /* 10 */ { kind: 'if', file, line: 218, column: 8, text: 'precedes(reached, theirs) and not leaving' },
+  /* 11 */ { kind: 'if', file, line: 220, column: 10, text: 'other != None' },
+  /* 12 */ { kind: 'assign', file, line: 221, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
+  /* 13 */ { kind: 'if', file, line: 223, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 14 */ { kind: 'assign', file, line: 224, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 15 */ { kind: 'assign', file, line: 225, column: 7, text: 'become Bound', field: 'phase' },
+  /* 16 */ { kind: 'assign', file, line: 228, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
+  /* 17 */ { kind: 'if', file, line: 236, column: 10, text: 'other == None and not leaving' },
+  /* 18 */ { kind: 'when', file, line: 242, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 19 */ { kind: 'when', file, line: 247, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 20 */ { kind: 'when', file, line: 265, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
+  /* 21 */ { kind: 'assign', file, line: 266, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 22 */ { kind: 'when', file, line: 310, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 23 */ { kind: 'assign', file, line: 311, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 24 */ { kind: 'if', file, line: 313, column: 8, text: 'from == self' },
+  /* 25 */ { kind: 'when', file, line: 317, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 26 */ { kind: 'assign', file, line: 318, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 27 */ { kind: 'when', file, line: 320, column: 10, text: 'not isDuplicate(get(deliveredIds, from), messageId, payload)', reason: 'the message was delivered before a gap' },
+  /* 28 */ { kind: 'assign', file, line: 321, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
+  /* 29 */ { kind: 'if', file, line: 322, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'when', file, line: 334, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 31 */ { kind: 'assign', file, line: 335, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 32 */ { kind: 'when', file, line: 341, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 33 */ { kind: 'assign', file, line: 342, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 34 */ { kind: 'if', file, line: 343, column: 8, text: 'gap' },
+  /* 35 */ { kind: 'if', file, line: 346, column: 10, text: 'numbered.number <= deliveredUpTo' },
+  /* 36 */ { kind: 'if', file, line: 349, column: 12, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 354, column: 8, text: 'fresh' },
+  /* 38 */ { kind: 'assign', file, line: 358, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 39 */ { kind: 'assign', file, line: 359, column: 5, text: 'members := all', field: 'members' },
+  /* 40 */ { kind: 'if', file, line: 363, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -1081,7 +1081,7 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite/satellite.mu:177 */
+/** spec/satellite/satellite.mu:179 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | LeaveParent | Multicast,
   emits: Detached

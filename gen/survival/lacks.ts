@@ -41,18 +41,22 @@ import {
 import { historyOn, onFailOf, reachedThreshold } from '../policy/unpack/failures.ts'
 import { cloneMax, promotedMax } from '../policy/unpack/resources.ts'
 
-/** Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why. */
+/**
+ * Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why.
+ *
+ * `work` is the scheduler's state after a run. `r` is an index into its resources, and `h` or `host` an index into its nodes.
+ */
 
 const file = 'spec/survival/lacks.mu'
 const { itemAt, nested, round, sum, valueAt } = partialOps(file)
 
 /**
  * The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
- * (spec/survival/lacks.mu:12)
+ * (spec/survival/lacks.mu:14)
  */
 export type Goal = Rec & { readonly name: string; readonly leads: boolean }
 
-/** The reason why a resource cannot run, or be promoted, on one node. (spec/survival/lacks.mu:15) */
+/** The reason why a resource cannot run, or be promoted, on one node. (spec/survival/lacks.mu:17) */
 export type Obstacle =
   | Rec & { readonly kind: 'Threshold'; readonly name: string }
   | Rec & { readonly kind: 'Banned'; readonly constraint: string }
@@ -64,10 +68,10 @@ export type Obstacle =
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-/** spec/survival/lacks.mu:33 */
+/** spec/survival/lacks.mu:35 */
 export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
-/** The reason why a goal is not met. (spec/survival/lacks.mu:36) */
+/** The reason why a goal is not met. (spec/survival/lacks.mu:38) */
 export type Cause =
   | Rec & { readonly kind: 'Disabled' }
   | Rec & { readonly kind: 'Unmanaged' }
@@ -79,7 +83,7 @@ export type Cause =
 
 /**
  * A goal that is not met. The goals in `dependents` are unmet only because this one is.
- * (spec/survival/lacks.mu:46)
+ * (spec/survival/lacks.mu:51)
  */
 export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
 
@@ -160,7 +164,7 @@ const Goal$ = maker<Goal>('name', 'leads')
 
 /**
  * Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
- * (spec/survival/lacks.mu:49)
+ * (spec/survival/lacks.mu:54)
  */
 export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
@@ -169,21 +173,21 @@ export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<L
     (r2, g2) => new List<Goal>(
       prerequisitesOf(work, g2, r2).items.filter(
         n => has(keysOf(missing), n) &&
-          (!isSufficientCause(valueAt(causes, g2, '56:36')) ||
-            same(valueAt(causes, n, '56:50'), valueAt(causes, g2, '56:63')) &&
-              !same(valueAt(causes, g2, '56:77'), Disabled$({ kind: 'Disabled' })))
+          (!isSufficientCause(valueAt(causes, g2, '62:36')) ||
+            same(valueAt(causes, n, '62:50'), valueAt(causes, g2, '62:63')) &&
+              !same(valueAt(causes, g2, '62:77'), Disabled$({ kind: 'Disabled' })))
       ),
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
   return new List<Lack>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '64:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '70:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Lack$({
         goal: g4,
-        cause: valueAt(causes, g4, '62:28'),
+        cause: valueAt(causes, g4, '68:28'),
         followers: new List<Goal>(
           sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '62:91'), g4)),
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '68:91'), g4)),
             ([f, i]) => [i],
           ).map(([f, i]) => f),
         ),
@@ -194,7 +198,7 @@ export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<L
 
 /**
  * Whether this cause would keep the goal unmet even if all its prerequisites were met.
- * (spec/survival/lacks.mu:70)
+ * (spec/survival/lacks.mu:76)
  */
 export function isSufficientCause(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
@@ -210,25 +214,25 @@ export function isSufficientCause(cause: Cause): boolean {
 }
 
 /**
- * The end of a chain of goals that wait for each other. For a cycle, it is the least member.
- * (spec/survival/lacks.mu:81)
+ * Follows each goal's first awaited prerequisite until a goal awaits none. For a cycle, it returns the cycle's least goal.
+ * (spec/survival/lacks.mu:87)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
   let current: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, current, '84:9')) !== 0 && !has(toSet(path), current); turn++) {
-    round(turn, 100000, '84:3')
+  for (let turn = 0; size(valueAt(awaited, current, '90:9')) !== 0 && !has(toSet(path), current); turn++) {
+    round(turn, 100000, '90:3')
     path = append(path, current)
-    current = itemAt(valueAt(awaited, current, '86:16'), 0, '86:16')
+    current = itemAt(valueAt(awaited, current, '92:16'), 0, '92:16')
   }
-  return size(valueAt(awaited, current, '88:13')) === 0
+  return size(valueAt(awaited, current, '94:13')) === 0
     ? current
     : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
-/** spec/survival/lacks.mu:91 */
+/** spec/survival/lacks.mu:97 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '92:18')
+  const resource = itemAt(work.resources, r, '98:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -245,7 +249,7 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '103:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '109:48') })
   }
   const owned = new List<string>(
     excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(ancestry, s))).map(
@@ -253,85 +257,86 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(owned) !== 0) {
-    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '105:47') })
+    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '111:47') })
   }
-  if (ancestry.items.some(i => !itemAt(work.resources, i, '106:32').managed)) {
+  if (ancestry.items.some(i => !itemAt(work.resources, i, '112:32').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
   return Barred$({ kind: 'Barred', bars: goal.leads ? obstaclesToPromotion(work, r) : obstaclesToStart(work, r) })
 }
 
-/** spec/survival/lacks.mu:112 */
+/** spec/survival/lacks.mu:118 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '115:12').target === unpromoted || promotedMax(work, top) === 0
+    return itemAt(work.resources, r, '121:12').target === unpromoted || promotedMax(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '119:10').target === stopped ||
-    itemAt(work.resources, top, '120:10').sort === 'Clone' && cloneMax(work, top) === 0
+    itemAt(work.resources, r, '125:10').target === stopped ||
+    itemAt(work.resources, top, '126:10').sort === 'Clone' && cloneMax(work, top) === 0
 }
 
-/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:124) */
+/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:130) */
 export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '124:69').parent
+      const p = itemAt(work.resources, r, '130:69').parent
       if (p !== null) return union(setOf<number>([r]), selfAndAncestors(work, p))
       return setOf<number>([r])
     },
-    '124:1',
+    '130:1',
   )
 }
 
 /**
- * The obstacle to starting the resource on each available node of a suitable kind.
- * (spec/survival/lacks.mu:132)
+ * The obstacle to starting the resource on each available node that could run it. Fence devices and remote connections run only on
+ * cluster nodes. A bundle's primitive runs only on that bundle's nodes, and no other resource runs there.
+ * (spec/survival/lacks.mu:139)
  */
 export function obstaclesToStart(work: Work_, r: number): List<Bar> {
-  const resource = itemAt(work.resources, r, '133:18')
+  const resource = itemAt(work.resources, r, '140:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const reasons = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<Bar>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '140:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '141:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '142:72').closed)
+      h => available(itemAt(work.hosts, h, '147:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '148:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '149:72').closed)
     ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
   )
 }
 
-/** spec/survival/lacks.mu:146 */
+/** spec/survival/lacks.mu:153 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '146:57').connection
-  if (c !== null) return itemAt(work.resources, c, '147:14').bundle
+  const c = itemAt(work.hosts, h, '153:57').connection
+  if (c !== null) return itemAt(work.resources, c, '154:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:151 */
+/** spec/survival/lacks.mu:158 */
 export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reason>): Obstacle {
   const ancestry = selfAndAncestors(work, r)
   const locations = new List<Spot>(
     sortBy(
       work.locations.items.filter(
-        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '156:61') !== null
+        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '163:61') !== null
       ),
-      l => [itemAt(l.scores, h, '157:8') ?? 0],
+      l => [itemAt(l.scores, h, '164:8') ?? 0],
     ),
   )
   if (size(locations) !== 0 &&
-    (itemAt(itemAt(locations, 0, '159:27').scores, h, '159:27') === negate(infinity) ||
-      sum(locations.items.map(l2 => itemAt(l2.scores, h, '159:77') ?? 0), '159:72') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '160:31').name })
+    (itemAt(itemAt(locations, 0, '166:27').scores, h, '166:27') === negate(infinity) ||
+      sum(locations.items.map(l2 => itemAt(l2.scores, h, '166:77') ?? 0), '166:72') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '167:31').name })
   }
   if (reachedThreshold(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '162:60').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '169:60').name })
   }
   if (size(locations) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '165:13').closed &&
-    itemAt(work.resources, r, '166:9').container === null) {
+    !itemAt(work.hosts, h, '172:13').closed &&
+    itemAt(work.resources, r, '173:9').container === null) {
     return Unlisted$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
@@ -340,8 +345,8 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
     ),
   )
   const orders = ordersBefore(work, r)
-  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '171:41').place !== null) {
-    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '172:37').name })
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '178:41').place !== null) {
+    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '179:37').name })
   }
   if (size(against) === 0 && isStoppedOnFailure(work, r)) {
     return GivenUp$({ kind: 'GivenUp' })
@@ -358,40 +363,40 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:188 */
+/** spec/survival/lacks.mu:195 */
 export function isStoppedOnFailure(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
     h => historyOn(work, r, h).items.some(o => o.latest && onFailOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
-/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:193) */
+/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:200) */
 export function obstaclesToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '194:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '201:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '197:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '198:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '204:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '205:21'))
     ).map(h => Bar$({ host: h, obstacle: promotionObstacleOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:202 */
+/** spec/survival/lacks.mu:209 */
 export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle {
   const ancestry = selfAndAncestors(work, r)
-  if (!itemAt(work.cib.nodes, h, '204:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '204:54').name && p.score >= 0
+  if (!itemAt(work.cib.nodes, h, '211:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '211:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '210:61') ?? 0) < 0
+      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '217:61') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '212:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '219:45') })
   }
   const colocations = new List<string>(
     sortBy(
@@ -405,18 +410,18 @@ export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle
   )
   return size(colocations) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '222:75') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '229:75') })
 }
 
 /**
  * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
- * (spec/survival/lacks.mu:228)
+ * (spec/survival/lacks.mu:235)
  */
 export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> {
-  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '229:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '236:20').entry))
   let all: List<Goal> = new List<Goal>(
     implicitPrerequisites(work, r).items.map(
-      i2 => Goal$({ name: itemAt(work.resources, i2, '230:25').name, leads: false })
+      i2 => Goal$({ name: itemAt(work.resources, i2, '237:25').name, leads: false })
     ),
   )
   for (const c of work.cib.constraints.items) {
@@ -445,10 +450,10 @@ export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> 
 
 /**
  * The mandatory ordering constraints for which the resource's start or promotion waits.
- * (spec/survival/lacks.mu:248)
+ * (spec/survival/lacks.mu:255)
  */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '249:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '256:20').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -482,15 +487,15 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
 
 /**
  * The members that precede the resource in its group, and the containers in which it runs.
- * (spec/survival/lacks.mu:262)
+ * (spec/survival/lacks.mu:269)
  */
 export function implicitPrerequisites(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '263:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '264:16')
+  const resource = itemAt(work.resources, r, '270:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '271:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '267:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '274:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
@@ -498,12 +503,12 @@ export function implicitPrerequisites(work: Work_, r: number): List<number> {
 
 /**
  * The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
- * (spec/survival/lacks.mu:272)
+ * (spec/survival/lacks.mu:279)
  */
 export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '273:15')
+      const entry = itemAt(cib.resources, e, '280:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, promote]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -512,6 +517,6 @@ export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
       }
       return all
     },
-    '272:1',
+    '279:1',
   )
 }

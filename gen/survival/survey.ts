@@ -25,13 +25,14 @@ import { textValue } from '../policy/values.ts'
 import { type Goal, type Lack, LackShape, outagesOf } from '../survival/lacks.ts'
 
 /**
- * The summary of a scheduler run that the search stores: where each resource is active, and which resources are not running.
+ * The summary of a scheduler run: where each resource is active, and which resources are not running. `muster check CIB.xml` stores
+ * these summaries while it explores sequences of failures. Nodes (`h`) and resources (`r`) are indices into the scheduler's state.
  */
 
 const file = 'spec/survival/survey.mu'
 const { itemAt } = partialOps(file)
 
-/** A primitive with all its instances. (spec/survival/survey.mu:11) */
+/** A primitive with all its instances. (spec/survival/survey.mu:12) */
 export type Service = Rec & {
   readonly instance: number
   readonly top: string
@@ -49,7 +50,8 @@ export type Service = Rec & {
 
 /**
  * The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
- * plans no change) and is able to start resources at all. (spec/survival/survey.mu:33)
+ * plans no change) and can start resources, which requires a node and, if fencing is enabled, a fence device.
+ * (spec/survival/survey.mu:35)
  */
 export type Survey = Rec & {
   readonly services: SortedMap<string, Service>
@@ -105,14 +107,14 @@ const Service$ = maker<Service>(
 )
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** spec/survival/survey.mu:35 */
+/** spec/survival/survey.mu:37 */
 export function surveyOf(work: Work_, quiescent: boolean): Survey {
   const services = servicesOf(work)
   return Survey$({
     services,
     available: setOf<number>(
       indices(work.hosts).items.filter(
-        h => available(itemAt(work.hosts, h, '39:65')) && !itemAt(work.hosts, h, '39:88').closed
+        h => available(itemAt(work.hosts, h, '41:65')) && !itemAt(work.hosts, h, '41:88').closed
       ),
     ),
     lacks: quiescent && !lacksFenceDevice(work.options) && size(work.hosts) !== 0
@@ -121,15 +123,15 @@ export function surveyOf(work: Work_, quiescent: boolean): Survey {
   })
 }
 
-/** spec/survival/survey.mu:46 */
+/** spec/survival/survey.mu:48 */
 export function servicesOf(work: Work_): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '49:20')
+    const resource = itemAt(work.resources, r, '51:20')
     if (resource.sort === 'Primitive' && !resource.removed) {
       const known = get(all, resource.name) ?? serviceOf(work, r)
       const hosts = without(
-        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '52:54').online)),
+        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '54:54').online)),
         migrationDuplicates(resource),
       )
       const key = resource.name
@@ -148,7 +150,8 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
 
 /**
  * The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
- * (spec/survival/survey.mu:63)
+ * The duplicate is the target of a partial migration, or the source of a dangling one.
+ * (spec/survival/survey.mu:66)
  */
 export function migrationDuplicates(resource: Resource): SortedSet<number> {
   const m = resource.migration
@@ -156,14 +159,14 @@ export function migrationDuplicates(resource: Resource): SortedSet<number> {
   return toSet(resource.dangling)
 }
 
-/** spec/survival/survey.mu:68 */
+/** spec/survival/survey.mu:71 */
 export function serviceOf(work: Work_, r: number): Service {
-  const resource = itemAt(work.resources, r, '69:18')
-  const top = itemAt(work.resources, topOf(work, r), '70:13')
+  const resource = itemAt(work.resources, r, '72:18')
+  const top = itemAt(work.resources, topOf(work, r), '73:13')
   const threshold: number = resource.threshold < infinity ? resource.threshold : 0
   return Service$({
     instance: r,
-    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '74:10').name,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '77:10').name,
     cloned: top.sort === 'Clone',
     promotable: top.promotable,
     auxiliary: resource.device || resource.connects !== null,
@@ -180,7 +183,7 @@ export function serviceOf(work: Work_, r: number): Service {
   })
 }
 
-/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:91) */
+/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:94) */
 export function missingGoals(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -198,30 +201,31 @@ export function missingGoals(work: Work_, services: SortedMap<string, Service>):
 
 /**
  * Whether the resource has failed and is blocked, so that the cluster may not recover it.
- * (spec/survival/survey.mu:104)
+ * (spec/survival/survey.mu:107)
  */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '105:18')
+  const resource = itemAt(work.resources, service.instance, '108:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '109:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '112:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
- * Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
- * its first container represents all of them. (spec/survival/survey.mu:114)
+ * Whether this resource of a bundle may be inactive without counting as an outage. One running container is enough for a bundle, and
+ * only the primitive inside it, which is cloned, must then run too. If no container runs, only the first one counts as an outage.
+ * (spec/survival/survey.mu:117)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '115:33').bundle ?? service.instance,
-    '115:18',
+    itemAt(work.resources, service.instance, '118:33').bundle ?? service.instance,
+    '118:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '117:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '118:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '120:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '121:61').container !== service.instance
 }

@@ -79,11 +79,11 @@ import {
 
 /**
  * A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
- * revoked. The messages are those of `Ticket`, without the votes.
+ * revoked. The messages are those of `Ticket`, without the votes. A member is a site or an arbitrator.
  *
- * In a normal run, an operator grants the ticket (`GrantTicket`), `Candidacy` finds no obstacle, and the site writes the grant to its
- * CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop, and sends
- * `Revoke`.
+ * In a normal run, an operator grants the ticket (`GrantTicket`), the machine `Candidacy` finds the site eligible, and the site writes
+ * the grant to its CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop,
+ * and sends `Revoke`.
  *
  * Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
  * machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
@@ -135,10 +135,16 @@ export interface ManualTicketConfig {
   readonly renewalFreq: number
   readonly timeout: number
   readonly retries: number
-  /** Whether a cluster answers with `SiteReported`. */
+  /**
+   * Whether the site's cluster reports the stop of the ticket's resources (`SiteReported`). If not, a revoke completes at once.
+   */
   readonly reports: boolean
+  /**
+   * Whether the member runs as a resource of its site's cluster. It then discards the stored owners at start, and learns from
+   * `Resume` whether its site has the grant.
+   */
   readonly floating: boolean
-  /** For reports about traces. */
+  /** The address of each member, for reports about traces. The protocol does not use it. */
   readonly addresses: SortedMap<NodeId, string>
 }
 
@@ -152,6 +158,9 @@ export interface ManualTicketState {
   readonly retry: number
   /** A grant waits for `EligibilityChecked`. */
   readonly consulting: boolean
+  /**
+   * Whether this member's partition of the cluster may act for the site. If not, the ticket is not granted in its CIB.
+   */
   readonly principal: boolean
   readonly armed: SortedSet<Named>
 }
@@ -224,7 +233,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/manual.mu:58 */
+/** spec/ticket/manual.mu:61 */
 function onStart(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (x.asked(17, config.floating)) {
@@ -236,11 +245,11 @@ function onStart(x: ManualTicketWork): void {
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   if (x.asked(21, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '52:19'), '65:34'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '68:34'))
   }
 }
 
-/** spec/ticket/manual.mu:67 */
+/** The ticket was already granted in the site's CIB when the member started. (spec/ticket/manual.mu:71) */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
   if (!x.asked(22, !granted(x))) return x.refuse(22) // it knows
@@ -248,7 +257,7 @@ function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:72 */
+/** spec/ticket/manual.mu:76 */
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
   if (!x.asked(24, validFor > 0)) return x.refuse(24) // the site does not have the grant
@@ -256,27 +265,27 @@ function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resu
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:77 */
+/** spec/ticket/manual.mu:81 */
 function onShutDown(x: ManualTicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket/manual.mu:103 */
+/** spec/ticket/manual.mu:107 */
 function onRenew(x: ManualTicketWork): void {
   x.emit(Renewing$({ kind: 'Renewing' }))
   sendHeartbeat(x)
 }
 
-/** spec/ticket/manual.mu:113 */
+/** spec/ticket/manual.mu:117 */
 function onAgain(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(26, int(state.retry + 1, '114:14'))
+  state.retry = x.wrote(26, int(state.retry + 1, '118:14'))
   if (x.asked(27, state.retry <= config.retries)) {
     sendRequest(x)
   }
 }
 
-/** spec/ticket/manual.mu:125 */
+/** spec/ticket/manual.mu:129 */
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
   if (!x.asked(28, state.asked === request)) return x.refuse(28) // no such acknowledgement is awaited
@@ -286,7 +295,7 @@ function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   }
 }
 
-/** spec/ticket/manual.mu:130 */
+/** spec/ticket/manual.mu:134 */
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
   if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // the rejection names no second owner
@@ -294,7 +303,7 @@ function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: Node
   state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
 }
 
-/** spec/ticket/manual.mu:138 */
+/** spec/ticket/manual.mu:142 */
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -303,16 +312,16 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   )
 }
 
-/** spec/ticket/manual.mu:139 */
+/** spec/ticket/manual.mu:143 */
 function onSilence(x: ManualTicketWork): void {
   const { config, self, state } = x
   // no other site is believed to own the ticket
   if (!x.asked(33, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(33)
   x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([self])))
-  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '52:19'), '142:5'))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '146:5'))
 }
 
-/** A member believes only a site's report about itself. (spec/ticket/manual.mu:145) */
+/** A member believes only a site's report about itself. (spec/ticket/manual.mu:149) */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
   if (x.asked(34, owner === peer)) {
@@ -322,7 +331,7 @@ function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex
   }
 }
 
-/** spec/ticket/manual.mu:156 */
+/** spec/ticket/manual.mu:160 */
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
@@ -336,7 +345,7 @@ function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: Nod
   }
 }
 
-/** spec/ticket/manual.mu:164 */
+/** spec/ticket/manual.mu:168 */
 function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
   follow(x, peer, theirs)
   x.send(
@@ -345,7 +354,7 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
   )
 }
 
-/** spec/ticket/manual.mu:168 */
+/** spec/ticket/manual.mu:172 */
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
@@ -361,7 +370,7 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
   }
 }
 
-/** spec/ticket/manual.mu:177 */
+/** spec/ticket/manual.mu:181 */
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(40, !has(config.sites, self))) {
@@ -378,7 +387,7 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/manual.mu:191 */
+/** spec/ticket/manual.mu:195 */
 function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   const { state } = x
   if (!x.asked(45, state.consulting)) return x.refuse(45) // no grant waits
@@ -391,7 +400,10 @@ function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   }
 }
 
-/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:204) */
+/**
+ * Like boothd, an owner whose before-acquire-handler fails gives the ticket up. It does so whenever the site is no longer
+ * `willing`. (spec/ticket/manual.mu:209)
+ */
 function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: Standing): void {
   const { state } = x
   const changed = actsForSite !== state.principal
@@ -404,7 +416,7 @@ function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: St
   }
 }
 
-/** spec/ticket/manual.mu:211 */
+/** spec/ticket/manual.mu:216 */
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(51, granted(x))) {
@@ -418,13 +430,13 @@ function onRevokeTicket(x: ManualTicketWork): void {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '218:50')]),
+      owners: setOf<NodeId>([min(state.owners, '223:50')]),
       term: state.term,
     }))
   }
 }
 
-/** spec/ticket/manual.mu:221 */
+/** spec/ticket/manual.mu:226 */
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
   if (!x.asked(54, command === 'ToRevoke')) return x.refuse(54) // a manual ticket is not handed over
@@ -437,7 +449,7 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
 }
 
-/** spec/ticket/manual.mu:235 */
+/** spec/ticket/manual.mu:240 */
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or no stop is known
@@ -445,14 +457,14 @@ function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   completeRevoke(x)
 }
 
-/** spec/ticket/manual.mu:79 */
+/** spec/ticket/manual.mu:83 */
 function acquire(x: ManualTicketWork): void {
   const { self } = x
   recordOwner(x, self)
   serve(x)
 }
 
-/** spec/ticket/manual.mu:83 */
+/** spec/ticket/manual.mu:87 */
 function serve(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(0, state.revoking)) {
@@ -463,7 +475,7 @@ function serve(x: ManualTicketWork): void {
   sendHeartbeat(x)
 }
 
-/** spec/ticket/manual.mu:87 */
+/** spec/ticket/manual.mu:91 */
 function writeGrant(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
@@ -477,26 +489,26 @@ function writeGrant(x: ManualTicketWork): void {
   }))
 }
 
-/** spec/ticket/manual.mu:91 */
+/** spec/ticket/manual.mu:95 */
 function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '52:19'), '93:70'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '97:70'))
   }
   if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
   }
 }
 
-/** spec/ticket/manual.mu:99 */
+/** spec/ticket/manual.mu:103 */
 function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '100:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '104:5'))
   beginRequest(x, 'OfHeartbeat')
 }
 
-/** spec/ticket/manual.mu:107 */
+/** spec/ticket/manual.mu:111 */
 function beginRequest(x: ManualTicketWork, request: Request): void {
   const { state } = x
   state.asked = x.wrote(5, request)
@@ -505,7 +517,7 @@ function beginRequest(x: ManualTicketWork, request: Request): void {
   sendRequest(x)
 }
 
-/** spec/ticket/manual.mu:117 */
+/** spec/ticket/manual.mu:121 */
 function sendRequest(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(8, state.asked === 'OfRevoke')) {
@@ -516,7 +528,7 @@ function sendRequest(x: ManualTicketWork): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/manual.mu:148 */
+/** spec/ticket/manual.mu:152 */
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   const { self, state } = x
   const known = has(state.owners, owner)
@@ -530,7 +542,7 @@ function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/manual.mu:227 */
+/** spec/ticket/manual.mu:232 */
 function revoke(x: ManualTicketWork): void {
   const { state } = x
   if (!x.asked(12, !state.revoking)) return // a revoke is in progress
@@ -538,7 +550,7 @@ function revoke(x: ManualTicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/manual.mu:232 */
+/** spec/ticket/manual.mu:237 */
 function drain(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(14, config.reports)) {
@@ -548,7 +560,7 @@ function drain(x: ManualTicketWork): void {
   }
 }
 
-/** spec/ticket/manual.mu:239 */
+/** spec/ticket/manual.mu:244 */
 function completeRevoke(x: ManualTicketWork): void {
   const { self, state } = x
   state.revoking = x.wrote(15, false)
@@ -559,17 +571,17 @@ function completeRevoke(x: ManualTicketWork): void {
   x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
 }
 
-/** spec/ticket/manual.mu:54 */
+/** spec/ticket/manual.mu:57 */
 function others({ config, self }: ManualTicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/manual.mu:55 */
+/** spec/ticket/manual.mu:58 */
 function granted({ self, state }: ManualTicketReading): boolean {
   return has(state.owners, self)
 }
 
-/** spec/ticket/manual.mu:56 */
+/** spec/ticket/manual.mu:59 */
 function leader(x: ManualTicketReading): NodeId | null {
   const { self, state } = x
   return granted(x) ? self : first(toList(state.owners))
@@ -608,64 +620,64 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 84, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 88, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 92, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 93, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
-  /* 4 */ { kind: 'if', file, line: 94, column: 8, text: 'size(owners) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 108, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 8 */ { kind: 'if', file, line: 118, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 9 */ { kind: 'assign', file, line: 151, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 10 */ { kind: 'if', file, line: 152, column: 8, text: 'not known and not granted()' },
-  /* 11 */ { kind: 'if', file, line: 154, column: 8, text: 'size(owners) > 1' },
-  /* 12 */ { kind: 'when', file, line: 228, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 14 */ { kind: 'if', file, line: 233, column: 8, text: 'config.reports' },
-  /* 15 */ { kind: 'assign', file, line: 240, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 16 */ { kind: 'assign', file, line: 241, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 17 */ { kind: 'if', file, line: 59, column: 8, text: 'config.floating' },
-  /* 18 */ { kind: 'assign', file, line: 60, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 19 */ { kind: 'assign', file, line: 61, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 20 */ { kind: 'if', file, line: 63, column: 8, text: 'granted()' },
-  /* 21 */ { kind: 'if', file, line: 65, column: 8, text: 'owners - { self } != {}' },
-  /* 22 */ { kind: 'when', file, line: 68, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 23 */ { kind: 'assign', file, line: 69, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 24 */ { kind: 'when', file, line: 73, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
-  /* 25 */ { kind: 'assign', file, line: 74, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 26 */ { kind: 'assign', file, line: 114, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 27 */ { kind: 'if', file, line: 115, column: 8, text: 'retry <= config.retries' },
-  /* 28 */ { kind: 'when', file, line: 126, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
-  /* 29 */ { kind: 'assign', file, line: 127, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 30 */ { kind: 'if', file, line: 128, column: 8, text: 'acked == others()' },
-  /* 31 */ { kind: 'when', file, line: 131, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
-  /* 32 */ { kind: 'assign', file, line: 133, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 33 */ { kind: 'when', file, line: 140, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
-  /* 34 */ { kind: 'if', file, line: 146, column: 8, text: 'owner == Some(peer)' },
-  /* 35 */ { kind: 'assign', file, line: 146, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 36 */ { kind: 'if', file, line: 158, column: 8, text: 'granted()' },
-  /* 37 */ { kind: 'assign', file, line: 170, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 38 */ { kind: 'if', file, line: 172, column: 8, text: 'granted()' },
-  /* 39 */ { kind: 'if', file, line: 172, column: 46, text: 'known' },
-  /* 40 */ { kind: 'if', file, line: 178, column: 8, text: 'not self in config.sites' },
-  /* 41 */ { kind: 'if', file, line: 180, column: 15, text: 'granted() and not revoking' },
-  /* 42 */ { kind: 'if', file, line: 182, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 43 */ { kind: 'if', file, line: 184, column: 15, text: 'not principal' },
-  /* 44 */ { kind: 'assign', file, line: 187, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 45 */ { kind: 'when', file, line: 192, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 46 */ { kind: 'assign', file, line: 193, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 47 */ { kind: 'assign', file, line: 206, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 48 */ { kind: 'when', file, line: 207, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
-  /* 49 */ { kind: 'if', file, line: 208, column: 8, text: 'not willing' },
-  /* 50 */ { kind: 'if', file, line: 208, column: 41, text: 'changed and not revoking' },
-  /* 51 */ { kind: 'if', file, line: 212, column: 8, text: 'granted()' },
-  /* 52 */ { kind: 'if', file, line: 214, column: 10, text: 'revoking' },
-  /* 53 */ { kind: 'if', file, line: 215, column: 15, text: 'owners == {}' },
-  /* 54 */ { kind: 'when', file, line: 222, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 55 */ { kind: 'if', file, line: 223, column: 8, text: 'granted()' },
-  /* 56 */ { kind: 'if', file, line: 224, column: 8, text: 'not granted()' },
-  /* 57 */ { kind: 'when', file, line: 236, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
+  /* 0 */ { kind: 'if', file, line: 88, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 92, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 96, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 97, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 98, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 112, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 113, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 114, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 122, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 155, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 156, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 158, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'when', file, line: 233, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 13 */ { kind: 'assign', file, line: 234, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 14 */ { kind: 'if', file, line: 238, column: 8, text: 'config.reports' },
+  /* 15 */ { kind: 'assign', file, line: 245, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 16 */ { kind: 'assign', file, line: 246, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 17 */ { kind: 'if', file, line: 62, column: 8, text: 'config.floating' },
+  /* 18 */ { kind: 'assign', file, line: 63, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 19 */ { kind: 'assign', file, line: 64, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 20 */ { kind: 'if', file, line: 66, column: 8, text: 'granted()' },
+  /* 21 */ { kind: 'if', file, line: 68, column: 8, text: 'owners - { self } != {}' },
+  /* 22 */ { kind: 'when', file, line: 72, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 23 */ { kind: 'assign', file, line: 73, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 24 */ { kind: 'when', file, line: 77, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
+  /* 25 */ { kind: 'assign', file, line: 78, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 26 */ { kind: 'assign', file, line: 118, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 27 */ { kind: 'if', file, line: 119, column: 8, text: 'retry <= config.retries' },
+  /* 28 */ { kind: 'when', file, line: 130, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
+  /* 29 */ { kind: 'assign', file, line: 131, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 30 */ { kind: 'if', file, line: 132, column: 8, text: 'acked == others()' },
+  /* 31 */ { kind: 'when', file, line: 135, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
+  /* 32 */ { kind: 'assign', file, line: 137, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 33 */ { kind: 'when', file, line: 144, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
+  /* 34 */ { kind: 'if', file, line: 150, column: 8, text: 'owner == Some(peer)' },
+  /* 35 */ { kind: 'assign', file, line: 150, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 36 */ { kind: 'if', file, line: 162, column: 8, text: 'granted()' },
+  /* 37 */ { kind: 'assign', file, line: 174, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 38 */ { kind: 'if', file, line: 176, column: 8, text: 'granted()' },
+  /* 39 */ { kind: 'if', file, line: 176, column: 46, text: 'known' },
+  /* 40 */ { kind: 'if', file, line: 182, column: 8, text: 'not self in config.sites' },
+  /* 41 */ { kind: 'if', file, line: 184, column: 15, text: 'granted() and not revoking' },
+  /* 42 */ { kind: 'if', file, line: 186, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 43 */ { kind: 'if', file, line: 188, column: 15, text: 'not principal' },
+  /* 44 */ { kind: 'assign', file, line: 191, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 45 */ { kind: 'when', file, line: 196, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 46 */ { kind: 'assign', file, line: 197, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 47 */ { kind: 'assign', file, line: 211, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 48 */ { kind: 'when', file, line: 212, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
+  /* 49 */ { kind: 'if', file, line: 213, column: 8, text: 'not willing' },
+  /* 50 */ { kind: 'if', file, line: 213, column: 41, text: 'changed and not revoking' },
+  /* 51 */ { kind: 'if', file, line: 217, column: 8, text: 'granted()' },
+  /* 52 */ { kind: 'if', file, line: 219, column: 10, text: 'revoking' },
+  /* 53 */ { kind: 'if', file, line: 220, column: 15, text: 'owners == {}' },
+  /* 54 */ { kind: 'when', file, line: 227, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 55 */ { kind: 'if', file, line: 228, column: 8, text: 'granted()' },
+  /* 56 */ { kind: 'if', file, line: 229, column: 8, text: 'not granted()' },
+  /* 57 */ { kind: 'when', file, line: 241, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {

@@ -745,23 +745,23 @@ function onAbstain(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/handover.mu:14 */
+/** spec/ticket/handover.mu:18 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
   if (!x.asked(204, state.retry < config.retries)) return x.refuse(204)
-  state.retry = x.wrote(205, int(state.retry + 1, 'spec/ticket/handover.mu:16:14'))
+  state.retry = x.wrote(205, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
   announceRelease(x)
 }
 
-/** spec/ticket/handover.mu:26 */
+/** spec/ticket/handover.mu:30 */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
   if (!x.asked(206, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(206)
   release(x)
 }
 
-/** spec/ticket/handover.mu:31 */
+/** spec/ticket/handover.mu:35 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(207, !isSilent(x))) return x.refuse(207) // another partition may act for this site
@@ -789,7 +789,11 @@ function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket/handover.mu:62 */
+/**
+ * A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
+ * resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
+ * (spec/ticket/handover.mu:68)
+ */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
@@ -828,7 +832,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/handover.mu:81 */
+/** spec/ticket/handover.mu:87 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -854,7 +858,7 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender repeats the command until it has completed. (spec/ticket/handover.mu:100) */
+/** The sender repeats the command until it has completed. (spec/ticket/handover.mu:108) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(222, isSite(x) && !isSilent(x))) return x.refuse(222) // this member cannot own the ticket
@@ -872,8 +876,8 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 }
 
 /**
- * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket/handover.mu:113)
+ * A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
+ * member, which its cluster restarts on another node. (spec/ticket/handover.mu:122)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
@@ -1541,7 +1545,7 @@ function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void
   release(x)
 }
 
-/** spec/ticket/handover.mu:8 */
+/** spec/ticket/handover.mu:12 */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(19, !state.releasing)) return // a release is in progress
@@ -1549,7 +1553,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/handover.mu:20 */
+/** spec/ticket/handover.mu:24 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   if (!x.asked(21, state.released !== null)) return // the ticket has an owner again
@@ -1562,7 +1566,7 @@ function announceRelease(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/handover.mu:52 */
+/** spec/ticket/handover.mu:56 */
 function markRevoked(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(23, last2)
@@ -1574,7 +1578,7 @@ function markRevoked(x: TicketWork, last2: number): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/handover.mu:75 */
+/** spec/ticket/handover.mu:81 */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(27, !state.revoking)) return // a revoke is in progress
@@ -1582,7 +1586,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/handover.mu:91 */
+/** spec/ticket/handover.mu:99 */
 function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(29, config.assisted)) {
@@ -1594,7 +1598,7 @@ function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
 
 /**
  * Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
- * (spec/ticket/handover.mu:123)
+ * (spec/ticket/handover.mu:132)
  */
 function drain(x: TicketWork): void {
   const { config, state } = x
@@ -1604,7 +1608,7 @@ function drain(x: TicketWork): void {
     x.emit(DrainTicket$({
       kind: 'DrainTicket',
       term: state.term,
-      validFor: x.left('spec/ticket/handover.mu:126:40', expires),
+      validFor: x.left('spec/ticket/handover.mu:135:40', expires),
     }))
   } else if (x.asked(32, state.granted)) {
     writeGrant(x, false)
@@ -1614,7 +1618,7 @@ function drain(x: TicketWork): void {
 
 /**
  * Completes the revoke, release or shutdown that waited for the resources to stop.
- * (spec/ticket/handover.mu:134)
+ * (spec/ticket/handover.mu:143)
  */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
@@ -1633,11 +1637,11 @@ function handOver(x: TicketWork): void {
         abstain,
         delay(
           int(int(config.timeout * int(config.retries + 1, '198:37'), '198:19') + config.timeout, '198:19'),
-          'spec/ticket/handover.mu:145:24',
+          'spec/ticket/handover.mu:154:24',
         ),
       )
     }
-    state.term = x.wrote(38, int(state.term + 1, 'spec/ticket/handover.mu:147:15'))
+    state.term = x.wrote(38, int(state.term + 1, 'spec/ticket/handover.mu:156:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(39, state.revoking && state.revoked && state.asked === null)) {
@@ -1650,7 +1654,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket/handover.mu:159 */
+/** spec/ticket/handover.mu:168 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(41, state.revoking)) {
@@ -1663,8 +1667,8 @@ function endRevoke(x: TicketWork, result: Result): void {
 }
 
 /**
- * Allows the process to exit. It may still wait for another ticket: meanwhile this member votes, but stands in no election.
- * (spec/ticket/handover.mu:166)
+ * Allows the process to exit. The process may still wait for the handover of another ticket. Meanwhile this member is `retired`: it
+ * votes, but stands in no election. (spec/ticket/handover.mu:176)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2393,7 +2397,10 @@ function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
     : a < b
 }
 
-/** spec/ticket/handover.mu:89 */
+/**
+ * A release needs another site that would take the ticket (`takers`). Without `assisted`, the stack has no `Candidacy` to make
+ * offers, so the owner may always release. (spec/ticket/handover.mu:97)
+ */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2525,34 +2532,34 @@ const sites: readonly Site[] = [
   /* 16 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 36, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
   /* 17 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
   /* 18 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 38, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
-  /* 19 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 9, column: 10, text: 'not releasing', reason: 'a release is in progress' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 10, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 21 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 21, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
-  /* 22 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 23, column: 8, text: 'not leaving' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 53, column: 5, text: 'committed := last', field: 'committed' },
-  /* 24 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 54, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 55, column: 5, text: 'become Init', field: 'phase' },
-  /* 26 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 57, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 76, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 77, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 29 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 92, column: 8, text: 'config.assisted' },
-  /* 30 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 124, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 31 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 125, column: 8, text: 'granted and config.reports' },
-  /* 32 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 127, column: 15, text: 'granted' },
-  /* 33 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 135, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 34 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 138, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 35 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 140, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 36 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 143, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 145, column: 10, text: 'not leaving' },
-  /* 38 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 147, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 39 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 150, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 155, column: 8, text: 'revoked and not revokesByMajority()' },
-  /* 41 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 160, column: 8, text: 'revoking' },
-  /* 42 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 161, column: 8, text: 'revoking and result == Success' },
-  /* 43 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 162, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 44 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 167, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 45 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 168, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 46 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 169, column: 5, text: 'retired := true', field: 'retired' },
+  /* 19 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 21 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
+  /* 22 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 57, column: 5, text: 'committed := last', field: 'committed' },
+  /* 24 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'become Init', field: 'phase' },
+  /* 26 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 61, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 82, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 83, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 29 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 100, column: 8, text: 'config.assisted' },
+  /* 30 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 133, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 31 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 134, column: 8, text: 'granted and config.reports' },
+  /* 32 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 136, column: 15, text: 'granted' },
+  /* 33 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 144, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 34 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 147, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 35 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 149, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 152, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 154, column: 10, text: 'not leaving' },
+  /* 38 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 156, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 39 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 159, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 164, column: 8, text: 'revoked and not revokesByMajority()' },
+  /* 41 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 169, column: 8, text: 'revoking' },
+  /* 42 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 170, column: 8, text: 'revoking and result == Success' },
+  /* 43 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 171, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 44 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 177, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 45 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 178, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 46 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 179, column: 5, text: 'retired := true', field: 'retired' },
   /* 47 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
   /* 48 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
   /* 49 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
@@ -2710,29 +2717,29 @@ const sites: readonly Site[] = [
   /* 201 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 26, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
   /* 202 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
   /* 203 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 44, column: 8, text: 'leader == None and not armed(retryTimeout)' },
-  /* 204 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 15, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
-  /* 205 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 16, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 206 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 27, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
-  /* 207 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 32, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 208 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 35, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
-  /* 209 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
-  /* 210 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 38, column: 8, text: 'not revoked' },
-  /* 211 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'waitsAfterRevoke() and not drained' },
-  /* 212 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoking' },
-  /* 213 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'ordersByLastOwned()' },
-  /* 214 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 45, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 215 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 64, column: 15, text: 'isSilent()' },
-  /* 216 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 65, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 217 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 66, column: 18, text: 'not isSite()' },
-  /* 218 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 67, column: 25, text: 'owner != self' },
-  /* 219 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 70, column: 12, text: 'revoking' },
-  /* 220 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 84, column: 25, text: 'owner != self' },
-  /* 221 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 85, column: 15, text: 'mayRelease()' },
-  /* 222 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 101, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
-  /* 223 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 103, column: 8, text: 'ours and command == ToRevoke' },
-  /* 224 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 103, column: 58, text: 'ours and mayRelease()' },
-  /* 225 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 114, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 226 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 115, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
+  /* 204 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 205 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 206 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 207 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 208 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 39, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 209 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
+  /* 210 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 42, column: 8, text: 'not revoked' },
+  /* 211 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 44, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 212 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'revoking' },
+  /* 213 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 47, column: 8, text: 'ordersByLastOwned()' },
+  /* 214 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 49, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 215 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 70, column: 15, text: 'isSilent()' },
+  /* 216 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 71, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 217 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 18, text: 'not isSite()' },
+  /* 218 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 25, text: 'owner != self' },
+  /* 219 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 76, column: 12, text: 'revoking' },
+  /* 220 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 90, column: 25, text: 'owner != self' },
+  /* 221 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 91, column: 15, text: 'mayRelease()' },
+  /* 222 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 109, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 223 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 111, column: 8, text: 'ours and command == ToRevoke' },
+  /* 224 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 111, column: 58, text: 'ours and mayRelease()' },
+  /* 225 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 123, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 226 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 124, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
   /* 227 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
   /* 228 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
   /* 229 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },

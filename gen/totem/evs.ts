@@ -817,7 +817,7 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
   enterGather(x, 'JoinInRecovery')
 }
 
-/** spec/totem/evs/commit.mu:48 */
+/** spec/totem/evs/commit.mu:52 */
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
@@ -830,9 +830,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
 
 /**
  * The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
- * representatives may choose the same number, but a node commits only to a number above its ring's, and a token is full only after
- * all its members have committed to it. A full token with this number therefore belongs to this ring.
- * (spec/totem/evs/commit.mu:58)
+ * representatives may choose the same number, but a node commits only to a number above its ring's, and a token has all its entries
+ * only after all its members have committed to it. Such a token with this number therefore belongs to this ring.
+ * (spec/totem/evs/commit.mu:62)
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
@@ -844,7 +844,7 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 
 /**
  * After the second rotation the representative sends the first regular token, once. Like corosync, it does not check the ring id.
- * (spec/totem/evs/commit.mu:65)
+ * (spec/totem/evs/commit.mu:69)
  */
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
@@ -1204,10 +1204,13 @@ function processJoin(
   }
 }
 
-/** spec/totem/evs/commit.mu:8 */
+/**
+ * The representative creates the commit token. As in corosync, the ring sequence number rises by four.
+ * (spec/totem/evs/commit.mu:12)
+ */
 function startCommit(x: EvsWork): void {
   const { self, state } = x
-  const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, 'spec/totem/evs/commit.mu:9:37') })
+  const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, 'spec/totem/evs/commit.mu:13:37') })
   enterCommit(
     x,
     CommitToken$({
@@ -1223,8 +1226,9 @@ function startCommit(x: EvsWork): void {
 }
 
 /**
- * Saves the old ring's id if it is not saved yet, adds this node's entry, adopts and stores the new ring id, and forwards the
- * token. (spec/totem/evs/commit.mu:15)
+ * Saves the old ring's id if it is not saved yet, adds this node's entry, adopts the new ring id, writes its sequence number to
+ * disk (`stored`), and forwards the token. An entry's `received` means that the member lacks no message of its old ring.
+ * (spec/totem/evs/commit.mu:19)
  */
 function enterCommit(x: EvsWork, c: CommitToken): void {
   const { config, state } = x
@@ -1242,7 +1246,7 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
     received: state.aru === state.high,
   })
   const entries = withEntry(c.entries, mine)
-  state.received = x.wrote(76, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:25:17').received)
+  state.received = x.wrote(76, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:29:17').received)
   state.ring = x.wrote(77, c.ring)
   state.stored = x.wrote(78, c.ring.seq)
   state.heardSeq = x.wrote(79, Math.max(state.heardSeq, c.ring.seq))
@@ -1250,9 +1254,9 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
   state.sentLast = x.wrote(81, 0)
   state.waitedLast = x.wrote(82, 0)
   const token = alter(c, {
-    hop: int(c.hop + 1, 'spec/totem/evs/commit.mu:32:31'),
+    hop: int(c.hop + 1, 'spec/totem/evs/commit.mu:36:31'),
     entries,
-    index: int(c.index + 1, 'spec/totem/evs/commit.mu:32:67'),
+    index: int(c.index + 1, 'spec/totem/evs/commit.mu:36:67'),
   })
   state.saved = x.wrote(
     83,
@@ -1261,8 +1265,8 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
       token,
       next: itemAt(
         token.members,
-        mod(token.index, size(token.members), 'spec/totem/evs/commit.mu:33:43'),
-        'spec/totem/evs/commit.mu:33:29',
+        mod(token.index, size(token.members), 'spec/totem/evs/commit.mu:37:43'),
+        'spec/totem/evs/commit.mu:37:29',
       ),
     }),
   )
@@ -1443,7 +1447,7 @@ function sendAllowance({ config, state }: EvsReading, token: Token, queued: numb
 
 /**
  * Appends an entry. Among members of the same old ring, it clears `received` for each whose aru is below the highest.
- * (spec/totem/evs/commit.mu:42)
+ * (spec/totem/evs/commit.mu:46)
  */
 function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
   const all = append(entries, mine)
@@ -1451,7 +1455,7 @@ function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
     all.items.filter(e => same(e.oldRing, mine.oldRing)),
     e => e.aru,
     [],
-    'spec/totem/evs/commit.mu:44:16',
+    'spec/totem/evs/commit.mu:48:16',
   )
   return new List<Entry>(
     all.items.map(e2 => same(e2.oldRing, mine.oldRing) && e2.aru < most ? alter(e2, { received: false }) : e2),
@@ -1588,20 +1592,20 @@ const sites: readonly Site[] = [
   /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 146, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
   /* 68 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 147, column: 7, text: 'proc := proc + theirs', field: 'proc' },
   /* 69 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 148, column: 7, text: 'failed := failed + more', field: 'failed' },
-  /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 16, column: 8, text: 'not oldSaved' },
-  /* 71 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 17, column: 7, text: 'oldRing := ring', field: 'oldRing' },
-  /* 72 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 18, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
-  /* 73 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 20, column: 5, text: 'become Commit', field: 'phase' },
-  /* 74 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 21, column: 5, text: 'oldAru := aru', field: 'oldAru' },
-  /* 75 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 22, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
-  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 25, column: 5, text: 'received := entries[c.index].received', field: 'received' },
-  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'ring := c.ring', field: 'ring' },
-  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 27, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
-  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 28, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
-  /* 80 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 29, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 30, column: 5, text: 'sentLast := 0', field: 'sentLast' },
-  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
-  /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
+  /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 20, column: 8, text: 'not oldSaved' },
+  /* 71 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 21, column: 7, text: 'oldRing := ring', field: 'oldRing' },
+  /* 72 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 22, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
+  /* 73 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 24, column: 5, text: 'become Commit', field: 'phase' },
+  /* 74 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 25, column: 5, text: 'oldAru := aru', field: 'oldAru' },
+  /* 75 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
+  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 29, column: 5, text: 'received := entries[c.index].received', field: 'received' },
+  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 30, column: 5, text: 'ring := c.ring', field: 'ring' },
+  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
+  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 32, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
+  /* 80 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 34, column: 5, text: 'sentLast := 0', field: 'sentLast' },
+  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 35, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
+  /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
   /* 84 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 17, column: 5, text: 'become Recovery', field: 'phase' },
   /* 85 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
   /* 86 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
@@ -1703,15 +1707,15 @@ const sites: readonly Site[] = [
   /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
   /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
   /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 185 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 49, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 186 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 50, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 187 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 51, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 188 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 59, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 60, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 67, column: 5, text: 'originated := true', field: 'originated' },
-  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 68, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 69, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 185 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 186 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 187 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 188 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
+  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {

@@ -23,9 +23,9 @@ export type TieBreaker =
   | Rec & { readonly kind: 'Listed'; readonly _1: List<NodeId> }
 
 /**
- * quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
- * must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
- * together, and each node must have one vote. (spec/votequorum/messages.mu:12)
+ * The settings of quorum.device. A node counts the device's votes while the device's polls on that node cast them. The device must poll
+ * within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, each of the N nodes must have one vote, and the
+ * device has N - 1. (spec/votequorum/messages.mu:12)
  */
 export type Device = Rec & { readonly votes: number | null; readonly timeout: number; readonly syncTimeout: number }
 
@@ -41,9 +41,10 @@ export type Settings_ = Rec & {
 }
 
 /**
- * Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
- * below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
- * wait_for_all is cancelled. (spec/votequorum/messages.mu:20)
+ * Selects the behaviour that the manual page votequorum(5) describes, or the actual behaviour of corosync 3.1. corosync truncates the
+ * number of votes needed for quorum to eight bits, lets allow_downscale go below the configured expected votes, and never persists
+ * expected_votes_tracking. When wait_for_all is cancelled, it also resets the votes that operators have set.
+ * (spec/votequorum/messages.mu:20)
  */
 export type Promises = 'Manual' | 'Corosync31'
 
@@ -58,13 +59,16 @@ export type Standing = Rec & {
   readonly member: boolean
 }
 
-/** spec/votequorum/messages.mu:24 */
+/**
+ * The state of a node in query results. A `Departing` node has announced that it leaves, but is still in the ring.
+ * (spec/votequorum/messages.mu:25)
+ */
 export type NodeState = 'Member' | 'Dead' | 'Departing'
 
-/** A quorum state, with the ring on which it was decided. (spec/votequorum/messages.mu:27) */
+/** A quorum state, with the ring on which it was decided. (spec/votequorum/messages.mu:28) */
 export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
 
-/** spec/votequorum/messages.mu:28 */
+/** spec/votequorum/messages.mu:29 */
 export type VoteCount = Rec & {
   readonly total: number
   readonly quorum: number
@@ -72,7 +76,7 @@ export type VoteCount = Rec & {
   readonly highestExpected: number
 }
 
-/** spec/votequorum/messages.mu:30 */
+/** spec/votequorum/messages.mu:31 */
 export type Request =
   | 'SetExpected'
   | 'SetVotes'
@@ -85,7 +89,7 @@ export type Request =
 
 /**
  * The result of a request. The variants correspond to libvotequorum's cs_error_t.
- * (spec/votequorum/messages.mu:32)
+ * (spec/votequorum/messages.mu:33)
  */
 export type Answer =
   | 'Ok'
@@ -98,8 +102,8 @@ export type Answer =
   | 'WrongRing'
 
 /**
- * The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
- * (spec/votequorum/messages.mu:35)
+ * The quorum state. It is emitted after each synchronisation of services, and whenever `quorate` changes outside one.
+ * (spec/votequorum/messages.mu:36)
  */
 export type QuorumChanged = Rec & {
   readonly kind: 'QuorumChanged'
@@ -112,16 +116,17 @@ export type QuorumChanged = Rec & {
 
 /**
  * The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
- * synchronisation it still describes the previous ring. (spec/votequorum/messages.mu:38)
+ * synchronisation it still describes the previous ring. (spec/votequorum/messages.mu:39)
  */
 export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
 
-/** spec/votequorum/messages.mu:39 */
+/** spec/votequorum/messages.mu:40 */
 export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
 
 /**
  * The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
- * being synchronised, which is never quorate. (spec/votequorum/messages.mu:42)
+ * being synchronised, if any. It is reported as inquorate, because its quorum is not decided yet.
+ * (spec/votequorum/messages.mu:43)
  */
 export type VotesReported = Rec & {
   readonly kind: 'VotesReported'
@@ -130,26 +135,26 @@ export type VotesReported = Rec & {
   readonly undecided: RingQuorum | null
 }
 
-/** Notifies the quorum device of a new ring. Its polls must name that ring. (spec/votequorum/messages.mu:44) */
+/** Notifies the quorum device of a new ring. Its polls must name that ring. (spec/votequorum/messages.mu:45) */
 export type NodeListChanged = Rec & {
   readonly kind: 'NodeListChanged'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/** spec/votequorum/messages.mu:45 */
+/** spec/votequorum/messages.mu:46 */
 export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
 
-/** spec/votequorum/messages.mu:46 */
+/** spec/votequorum/messages.mu:47 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
 
 /**
  * votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
- * (spec/votequorum/messages.mu:48)
+ * (spec/votequorum/messages.mu:49)
  */
 export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
 
-/** spec/votequorum/messages.mu:49 */
+/** spec/votequorum/messages.mu:50 */
 export type Info = Rec & {
   readonly kind: 'Info'
   readonly node: NodeId
@@ -170,46 +175,46 @@ export type Info = Rec & {
   readonly deviceVotes: number
 }
 
-/** The answer to `GetInfo` for an unknown node. (spec/votequorum/messages.mu:68) */
+/** The answer to `GetInfo` for an unknown node. (spec/votequorum/messages.mu:69) */
 export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
 
-/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/messages.mu:71) */
+/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/messages.mu:72) */
 export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
 
-/** spec/votequorum/messages.mu:72 */
+/** spec/votequorum/messages.mu:73 */
 export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
 
-/** votequorum_setvotes(3) for node 0, the quorum device. (spec/votequorum/messages.mu:74) */
+/** votequorum_setvotes(3) for node 0, the quorum device. (spec/votequorum/messages.mu:75) */
 export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
 
-/** quorum.cancel_wait_for_all. (spec/votequorum/messages.mu:76) */
+/** quorum.cancel_wait_for_all. (spec/votequorum/messages.mu:77) */
 export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
 
 /**
- * The configuration was read again (corosync-cfgtool -R), here as on every node.
- * (spec/votequorum/messages.mu:78)
+ * This node has read its configuration again. corosync-cfgtool -R causes this on every member.
+ * (spec/votequorum/messages.mu:79)
  */
 export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
 
 /**
  * Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
- * (spec/votequorum/messages.mu:80)
+ * (spec/votequorum/messages.mu:81)
  */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
 /**
  * This signal and the following four are requests from this node's quorum device.
- * (spec/votequorum/messages.mu:83)
+ * (spec/votequorum/messages.mu:84)
  */
 export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
 
-/** spec/votequorum/messages.mu:84 */
+/** spec/votequorum/messages.mu:85 */
 export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
 
-/** spec/votequorum/messages.mu:85 */
+/** spec/votequorum/messages.mu:86 */
 export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
 
-/** spec/votequorum/messages.mu:86 */
+/** spec/votequorum/messages.mu:87 */
 export type PollDevice = Rec & {
   readonly kind: 'PollDevice'
   readonly name: string
@@ -217,13 +222,16 @@ export type PollDevice = Rec & {
   readonly ring: Ring
 }
 
-/** spec/votequorum/messages.mu:87 */
+/** spec/votequorum/messages.mu:88 */
 export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
 
 /**
- * When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
- * membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
- * end of the exchange. (spec/votequorum/messages.mu:129)
+ * Selects when a member of a new ring multicasts its `NodeInfo`.
+ *
+ * - `AtOnce`: it does so as soon as the ring is installed.
+ * - `InTurn`: it waits for `SyncTurn` from a model's abstract membership (`views`), and may receive other members' `NodeInfo` first.
+ * - `Synchronised`: it waits until `Sync` (totem/sync) synchronises the votequorum service. `Sync` also signals the end of the exchange.
+ * (spec/votequorum/messages.mu:132)
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
@@ -511,56 +519,56 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
 
-/** spec/votequorum/messages.mu:91 */
+/** spec/votequorum/messages.mu:92 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '91:48')
+  return sum(votes.values, '92:48')
 }
 
-/** spec/votequorum/messages.mu:92 */
+/** spec/votequorum/messages.mu:93 */
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
   return nodelistVotes(votes) === size(votes)
 }
 
-/** spec/votequorum/messages.mu:94 */
+/** spec/votequorum/messages.mu:95 */
 export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
   return keepPairs(known, (n, s) => s.member)
 }
 
-/** spec/votequorum/messages.mu:95 */
+/** spec/votequorum/messages.mu:96 */
 export function votesOf(known: SortedMap<NodeId, Standing>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '95:49')
+  return sum(membersOf(known).values.map(s => s.votes), '96:49')
 }
 
 /**
  * The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
- * (spec/votequorum/messages.mu:98)
+ * (spec/votequorum/messages.mu:99)
  */
 export function votesOfDevice(s: Settings_): number | null {
   const d = s.device
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '102:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '103:81')) : null
 }
 
 /**
  * Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
- * (spec/votequorum/messages.mu:107)
+ * (spec/votequorum/messages.mu:108)
  */
 export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '109:8',
+      '110:8',
     )
 }
 
 /**
  * Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
- * (spec/votequorum/messages.mu:116)
+ * (spec/votequorum/messages.mu:117)
  */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '122:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '123:20') >= 2)
 }

@@ -513,7 +513,7 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
 
 /**
  * The expected votes may not be below the votes present, nor so high that a quorate cluster would lose quorum.
- * (spec/votequorum/reconfiguration.mu:36)
+ * (spec/votequorum/reconfiguration.mu:40)
  */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
@@ -533,7 +533,7 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
 
 /**
  * The request is refused if the new votes would put quorum out of reach.
- * (spec/votequorum/reconfiguration.mu:45)
+ * (spec/votequorum/reconfiguration.mu:49)
  */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
@@ -542,7 +542,7 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
   }
   if (!x.asked(94, isKnown(x, node))) return x.refuse(94) // no such node was ever a member
   const before2 = (get(state.known, node) ??
-    valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:48:39')).votes
+    valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:52:39')).votes
   setVotes(x, node, votes)
   const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
@@ -556,7 +556,7 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
   }))
 }
 
-/** spec/votequorum/reconfiguration.mu:57 */
+/** spec/votequorum/reconfiguration.mu:61 */
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
@@ -573,7 +573,7 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   }))
 }
 
-/** spec/votequorum/reconfiguration.mu:78 */
+/** spec/votequorum/reconfiguration.mu:84 */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
   if (x.asked(101, config.promises === 'Corosync31')) {
@@ -591,7 +591,7 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 
 /**
  * A reload may change votes, quorum_votes, expected_votes, two_node and the quorum device (votequorum(5)).
- * (spec/votequorum/reconfiguration.mu:85)
+ * (spec/votequorum/reconfiguration.mu:91)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -616,7 +616,7 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
 
 /**
  * Only allow_downscale distinguishes a node that leaves cleanly from one that is lost.
- * (spec/votequorum/reconfiguration.mu:125)
+ * (spec/votequorum/reconfiguration.mu:132)
  */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
@@ -1013,8 +1013,8 @@ function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void
 }
 
 /**
- * Applies a delivered `Reconfigure`. Every member does so, including the sender.
- * (spec/votequorum/reconfiguration.mu:9)
+ * Applies a delivered `Reconfigure`. Every member does so, including the sender. `about` is the node whose votes change, or `None`
+ * for the quorum device. (spec/votequorum/reconfiguration.mu:12)
  */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
@@ -1031,7 +1031,7 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
         put(
           state.known,
           self,
-          alter(valueAt(state.known, self, 'spec/votequorum/reconfiguration.mu:15:23'), {
+          alter(valueAt(state.known, self, 'spec/votequorum/reconfiguration.mu:19:23'), {
             expected: Math.max(mine(x).expected, state.barrier),
           }),
         ),
@@ -1053,13 +1053,13 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   }
 }
 
-/** spec/votequorum/reconfiguration.mu:74 */
+/** spec/votequorum/reconfiguration.mu:80 */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
   if (x.asked(43, has(keysOf(state.known), node))) {
     state.known = x.wrote(
       44,
-      put(state.known, node, alter(valueAt(state.known, node, 'spec/votequorum/reconfiguration.mu:75:30'), { votes })),
+      put(state.known, node, alter(valueAt(state.known, node, 'spec/votequorum/reconfiguration.mu:81:30'), { votes })),
     )
   } else {
     state.departed = x.wrote(
@@ -1067,7 +1067,7 @@ function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
       put(
         state.departed,
         node,
-        alter(valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:75:66'), { votes }),
+        alter(valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:81:66'), { votes }),
       ),
     )
   }
@@ -1075,7 +1075,7 @@ function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
 
 /**
  * Applies `settings` and multicasts the result. This overrides the votes and expected votes that operators have set.
- * (spec/votequorum/reconfiguration.mu:107)
+ * (spec/votequorum/reconfiguration.mu:114)
  */
 function applySettings(x: VotequorumWork): void {
   const { self, state } = x
@@ -1395,13 +1395,16 @@ function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
-/** spec/votequorum/reconfiguration.mu:67 */
+/**
+ * Whether the votes present still reach quorum after a change. As in corosync, quorum must also be at least half of those votes,
+ * which can fail only with two_node. (spec/votequorum/reconfiguration.mu:73)
+ */
 function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
   const needed = majority(x, highestExpected(x), true)
-  return votes >= 0 && needed >= div(total(x), 2, 'spec/votequorum/reconfiguration.mu:69:37') && needed <= total(x)
+  return votes >= 0 && needed >= div(total(x), 2, 'spec/votequorum/reconfiguration.mu:75:37') && needed <= total(x)
 }
 
-/** spec/votequorum/reconfiguration.mu:72 */
+/** spec/votequorum/reconfiguration.mu:78 */
 function isKnown({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
@@ -1541,21 +1544,21 @@ const sites: readonly Site[] = [
   /* 34 */ { kind: 'when', file, line: 411, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
   /* 35 */ { kind: 'when', file, line: 414, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
   /* 36 */ { kind: 'assign', file, line: 415, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 37 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 12, column: 12, text: 'votes > 0' },
-  /* 38 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 14, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 39 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'tracks()' },
-  /* 40 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 41 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 20, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 42 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 22, column: 18, text: 'isKnown(node)', reason: 'the node is unknown' },
-  /* 43 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 75, column: 8, text: 'node in keys(known)' },
-  /* 44 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 75, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 45 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 75, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 46 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 109, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: trackedExpected(settings) }', field: 'known' },
-  /* 47 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 110, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 48 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 111, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 49 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 113, column: 8, text: 'not waits()' },
-  /* 50 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 116, column: 8, text: 'mine().votes != old.votes' },
-  /* 51 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 119, column: 8, text: 'mine().expected != old.expected' },
+  /* 37 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'votes > 0' },
+  /* 38 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 18, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 39 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 12, text: 'tracks()' },
+  /* 40 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 41 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 24, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 42 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 26, column: 18, text: 'isKnown(node)', reason: 'the node is unknown' },
+  /* 43 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 8, text: 'node in keys(known)' },
+  /* 44 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 45 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 46 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 116, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: trackedExpected(settings) }', field: 'known' },
+  /* 47 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 117, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 48 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 118, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 49 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 120, column: 8, text: 'not waits()' },
+  /* 50 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 123, column: 8, text: 'mine().votes != old.votes' },
+  /* 51 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 126, column: 8, text: 'mine().expected != old.expected' },
   /* 52 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 11, column: 5, text: 'awaited := true', field: 'awaited' },
   /* 53 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 18, column: 8, text: 'synchronised()' },
   /* 54 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 22, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
@@ -1596,21 +1599,21 @@ const sites: readonly Site[] = [
   /* 89 */ { kind: 'if', file, line: 378, column: 49, text: 'registers' },
   /* 90 */ { kind: 'if', file, line: 383, column: 36, text: 'deviceName == Some(old) and new != ""' },
   /* 91 */ { kind: 'assign', file, line: 383, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 92 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 39, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 93 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 46, column: 8, text: 'not isKnown(node)' },
-  /* 94 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 47, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
-  /* 95 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 52, column: 8, text: 'not fits' },
-  /* 96 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 53, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
-  /* 97 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 59, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 98 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 62, column: 8, text: 'not fits' },
-  /* 99 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 62, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
-  /* 100 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 63, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
-  /* 101 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 80, column: 8, text: 'config.promises is Corosync31' },
-  /* 102 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 92, column: 8, text: 'succeeded and not usable' },
-  /* 103 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 96, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
-  /* 104 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 99, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 100, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 106 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 126, column: 8, text: 'config.allowDownscale' },
+  /* 92 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 43, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 93 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 50, column: 8, text: 'not isKnown(node)' },
+  /* 94 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 51, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
+  /* 95 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 56, column: 8, text: 'not fits' },
+  /* 96 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 57, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 97 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 63, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 98 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 66, column: 8, text: 'not fits' },
+  /* 99 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 66, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 100 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 67, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 101 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 86, column: 8, text: 'config.promises is Corosync31' },
+  /* 102 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 98, column: 8, text: 'succeeded and not usable' },
+  /* 103 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 102, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
+  /* 104 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 105, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 107, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 106 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 133, column: 8, text: 'config.allowDownscale' },
   /* 107 */ { kind: 'when', file, line: 423, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
   /* 108 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 42, column: 8, text: 'answer is Ok and not registered()' },
   /* 109 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 43, column: 7, text: 'registering := Some(name)', field: 'registering' },

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '465b69b78636bd0c8a9f7785af7f38a4b036b42bdef0aa0547f01a0ee03f843c',
+  hash: '7c9503148a8d495093c6d93c3d49984351aeef6a4b5bd09f1f798d5a3c52cba5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '130ec4dbe7d4ce3c4415186afae6ec51b681f63fc9885e44144c9de6d74ddc2d',
+  hash: 'a72e664bec1494a9bac792fcb6c4486d624bc088e82c0868b30d655e9700c23c',
   config: settings.fields,
   phases: [],
   state: rules.state,

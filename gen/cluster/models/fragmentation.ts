@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '28e34b56613ec2f7e0bf5fde42cf06fb7b80ab529de8f62ad48e190f66955f0d',
+  hash: '4ab99cb77920f665465e4f79be28ebd351ee0b727bbe1e00ecc07e8d0c5b9f13',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '1c335866f4256d3de12d891b1a6bb7302cb81785bab4148eac3412b0a1b13859',
+  hash: '81a533468b11e2c080d734bac7475cb668b67ceeaa0e650ac9c0e06c245da0b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

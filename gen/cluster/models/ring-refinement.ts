@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'c6a27aa0f79156952602a950cbd5f5d6ced29bd0f654b5feffc96c46753e6d93',
+  hash: '70f46cacefdc0aa39250b5b587159843e260e103395b4bdc6ba77fc42f51f5d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '08171e4118cbea7841ff22e5f11a156446704f2e5d836da2281d360620dddd7d',
+  hash: '7473d263b654fdd6984c26d28be54fbfb5726ef4c69bec393d68ed5d1140a32b',
   config: settings.fields,
   phases: [],
   state: rules.state,

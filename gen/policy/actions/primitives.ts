@@ -23,6 +23,9 @@ import { type Value, textValue } from '../../policy/values.ts'
  * Schedules the actions that take a primitive from its current node and role to its assigned node and next role: demote, stop,
  * start, promote, or a live migration. This implements allow-migrate, and the values stop_start and stop_unexpected of
  * multiple-active.
+ *
+ * Roles compare as `unknown` < `stopped` < `started` < `unpromoted` < `promoted`. A resource's `migration` is a partial migration:
+ * migrate_to has succeeded, and migrate_from has not finished. The last argument of `ensureAction` is `optional`.
  */
 
 const file = 'spec/policy/actions/primitives.mu'
@@ -37,32 +40,32 @@ const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
 
 /**
  * Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
- * (spec/policy/actions/primitives.mu:12)
+ * (spec/policy/actions/primitives.mu:15)
  */
 export function schedulePrimitive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
-  if (itemAt(work2.resources, r, '13:6').next === unknown_) {
+  if (itemAt(work2.resources, r, '16:6').next === unknown_) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '14:5'), {
-          next: itemAt(work2.resources, r, '14:38').place === null ? stopped : started,
+        alter(itemAt(work2.resources, r, '17:5'), {
+          next: itemAt(work2.resources, r, '17:38').place === null ? stopped : started,
         }),
-        '14:5',
+        '17:5',
       ),
     })
   }
   const currentNode = activeNodeOf(work2, r)
-  for (const h of itemAt(work2.resources, r, '17:12').dangling.items) {
+  for (const h of itemAt(work2.resources, r, '20:12').dangling.items) {
     const made = ensureAction(work2, r, taskKey('Stop'), h, false)
     work2 = made.work
     const key = made.action
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '20:5'), { aborts: true }), '20:5'),
+      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '23:5'), { aborts: true }), '23:5'),
     })
   }
-  const resource = itemAt(work2.resources, r, '22:18')
+  const resource = itemAt(work2.resources, r, '25:18')
   const moves = currentNode !== null &&
     resource.place !== null &&
     currentNode !== resource.place &&
@@ -70,7 +73,7 @@ export function schedulePrimitive(work: Work_, r: number): Work_ {
   let migrates: boolean = moves && mayMigrate(work2, r, currentNode ?? 0)
   const clean = new List<number>(
     resource.active.items.filter(
-      h2 => itemAt(work2.hosts, h2, '29:49').online && !itemAt(work2.hosts, h2, '29:78').unclean
+      h2 => itemAt(work2.hosts, h2, '32:49').online && !itemAt(work2.hosts, h2, '32:78').unclean
     ),
   )
   const multiplyActive: boolean = (resource.needs === 'Fencing'
@@ -98,8 +101,8 @@ export function schedulePrimitive(work: Work_, r: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '48:7'), { migration: null }),
-          '48:7',
+          alter(itemAt(work2.resources, r, '51:7'), { migration: null }),
+          '51:7',
         ),
       })
       break matched
@@ -110,14 +113,14 @@ export function schedulePrimitive(work: Work_, r: number): Work_ {
       }
       break matched
     }
-    unmatched('40:3')
+    unmatched('43:3')
   }
   if (resource.starting) {
     const made2 = ensureAction(work2, r, taskKey('Start'), resource.place, true)
     work2 = made2.work
     const key2 = made2.action
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, key2, alter(itemAt(work2.actions, key2, '59:5'), { shown: true }), '59:5'),
+      actions: replaceAt(work2.actions, key2, alter(itemAt(work2.actions, key2, '62:5'), { shown: true }), '62:5'),
     })
   }
   if (!moves) {
@@ -128,7 +131,7 @@ export function schedulePrimitive(work: Work_, r: number): Work_ {
     } else if (resource.role > started && currentNode !== null && resource.place !== null) {
       const made3 = ensureAction(work2, r, taskKey('Start'), resource.place, true)
       work2 = made3.work
-      restarts = restarts || !itemAt(work2.actions, made3.action, '69:35').optional
+      restarts = restarts || !itemAt(work2.actions, made3.action, '72:35').optional
     }
   }
   const promotesAgain = !moves && resource.failed && !resource.stops && resource.next === promoted
@@ -139,27 +142,28 @@ export function schedulePrimitive(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** Whether multiple-active asks for a restart. (spec/policy/actions/primitives.mu:80) */
+/** Whether multiple-active asks for a restart. (spec/policy/actions/primitives.mu:84) */
 export function restartsIfMultiplyActive(meta: SortedMap<string, Value>): boolean {
   const policy = textValue(meta, 'multiple-active', 'stop_start')
   return policy === 'stop_start' || policy === 'stop_unexpected'
 }
 
-/** spec/policy/actions/primitives.mu:85 */
+/** spec/policy/actions/primitives.mu:89 */
 export function mayMigrate(work: Work_, r: number, from2: number): boolean {
-  const resource = itemAt(work.resources, r, '86:18')
+  const resource = itemAt(work.resources, r, '90:18')
   return resource.migratable &&
     resource.managed &&
     !resource.failed &&
     !resource.starting &&
-    !itemAt(work.hosts, from2, '92:15').unclean &&
-    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '94:24').unclean : false)
+    !itemAt(work.hosts, from2, '96:15').unclean &&
+    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '98:24').unclean : false)
 }
 
 /**
- * Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
- * orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
- * (spec/policy/actions/primitives.mu:101)
+ * Schedules a restart: down to Stopped and, unless the next role is lower or the resource is blocked, back to the current role. Its
+ * actions are optional unless `required`, so that orderings can require them later. With `promotes`, the promotion is required even
+ * if the rest is optional. Nothing is demoted or stopped on the node `spared`, and a start or promotion there is a pseudo-action.
+ * (spec/policy/actions/primitives.mu:106)
  */
 export function scheduleRestart(
   work: Work_,
@@ -169,7 +173,7 @@ export function scheduleRestart(
   spared: number | null,
 ): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '102:18')
+  const resource = itemAt(work2.resources, r, '107:18')
   if (resource.role === promoted) {
     work2 = scheduleDemote(work2, r, !required, spared)
   }
@@ -180,7 +184,7 @@ export function scheduleRestart(
     return work2
   }
   work2 = scheduleStart(work2, r, !required)
-  if (resource.role === promoted && itemAt(work2.resources, r, '108:36').next === promoted) {
+  if (resource.role === promoted && itemAt(work2.resources, r, '113:36').next === promoted) {
     work2 = schedulePromote(work2, r, !(required || promotes))
   }
   if (spared !== null) {
@@ -189,7 +193,7 @@ export function scheduleRestart(
       findActions(work2, r, taskKey('Promote'), spared),
     ).items) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '113:58'), { pseudo: true }), '113:58'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '118:58'), { pseudo: true }), '118:58'),
       })
     }
   }
@@ -198,10 +202,10 @@ export function scheduleRestart(
 
 /**
  * Schedules the required actions that lead from the current role to the next.
- * (spec/policy/actions/primitives.mu:118)
+ * (spec/policy/actions/primitives.mu:123)
  */
 export function scheduleRoleChange(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '119:18')
+  const resource = itemAt(given2.resources, r, '124:18')
   const from2 = Math.max(stopped, resource.role)
   const next = resource.next
   if (from2 === next) {
@@ -209,7 +213,7 @@ export function scheduleRoleChange(given2: Work_, r: number): Work_ {
   }
   if (from2 === stopped) {
     const up = scheduleStart(given2, r, false)
-    return itemAt(up.resources, r, '125:15').next === promoted ? schedulePromote(up, r, false) : up
+    return itemAt(up.resources, r, '130:15').next === promoted ? schedulePromote(up, r, false) : up
   }
   if (from2 === promoted) {
     const down = scheduleDemote(given2, r, false, null)
@@ -221,7 +225,7 @@ export function scheduleRoleChange(given2: Work_, r: number): Work_ {
   return from2 === started && next === unpromoted ? given2 : scheduleStopThenStart(given2, r, next)
 }
 
-/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/actions/primitives.mu:136) */
+/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/actions/primitives.mu:141) */
 export function scheduleStopThenStart(given2: Work_, r: number, next: number): Work_ {
   const down = scheduleStop(given2, r, false, null)
   return next === started ? scheduleStart(down, r, false) : down
@@ -229,11 +233,11 @@ export function scheduleStopThenStart(given2: Work_, r: number, next: number): W
 
 /**
  * Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
- * (spec/policy/actions/primitives.mu:142)
+ * (spec/policy/actions/primitives.mu:147)
  */
 export function scheduleStop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '143:18')
+  const resource = itemAt(work2.resources, r, '148:18')
   for (const h of resource.active.items) {
     const arrives: boolean = given(
       resource.migration,
@@ -250,8 +254,8 @@ export function scheduleStop(work: Work_, r: number, optional: boolean, spared: 
           actions: replaceAt(
             work2.actions,
             key,
-            alter(itemAt(work2.actions, key, '155:33'), { runnable: false }),
-            '155:33',
+            alter(itemAt(work2.actions, key, '160:33'), { runnable: false }),
+            '160:33',
           ),
         })
       }
@@ -263,24 +267,24 @@ export function scheduleStop(work: Work_, r: number, optional: boolean, spared: 
 
 /**
  * Schedules a start on the assigned node. An unrunnable start is not made required.
- * (spec/policy/actions/primitives.mu:162)
+ * (spec/policy/actions/primitives.mu:167)
  */
 export function scheduleStart(given2: Work_, r: number, optional: boolean): Work_ {
-  const made = ensureAction(given2, r, taskKey('Start'), itemAt(given2.resources, r, '163:53').place, true)
+  const made = ensureAction(given2, r, taskKey('Start'), itemAt(given2.resources, r, '168:53').place, true)
   let work: Work_ = orderAfterUnfencing(made.work, r, made.action, 'Implies')
-  if (itemAt(work.actions, made.action, '165:6').runnable && !optional) {
+  if (itemAt(work.actions, made.action, '170:6').runnable && !optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '166:5'), { optional: false }), '166:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '171:5'), { optional: false }), '171:5'),
     })
   }
   return work
 }
 
-/** spec/policy/actions/primitives.mu:171 */
+/** spec/policy/actions/primitives.mu:176 */
 export function scheduleDemote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work2: Work_ = work
-  for (const h of itemAt(work2.resources, r, '172:12').active.items) {
+  for (const h of itemAt(work2.resources, r, '177:12').active.items) {
     if (h !== spared) {
       work2 = ensureAction(work2, r, taskKey('Demote'), h, optional).work
     }
@@ -290,18 +294,18 @@ export function scheduleDemote(work: Work_, r: number, optional: boolean, spared
 
 /**
  * Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
- * (spec/policy/actions/primitives.mu:178)
+ * (spec/policy/actions/primitives.mu:183)
  */
 export function schedulePromote(given2: Work_, r: number, optional: boolean): Work_ {
-  const assignedNode = itemAt(given2.resources, r, '179:22').place
+  const assignedNode = itemAt(given2.resources, r, '184:22').place
   const starts = assignedNode === null ? List.of<number>() : findActions(given2, r, taskKey('Start'), assignedNode)
-  if (starts.items.every(a => itemAt(given2.actions, a, '181:26').runnable)) {
+  if (starts.items.every(a => itemAt(given2.actions, a, '186:26').runnable)) {
     return ensureAction(given2, r, taskKey('Promote'), assignedNode, optional).work
   }
   let work: Work_ = given2
   for (const a2 of findActions(work, r, taskKey('Promote'), assignedNode).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '186:5'), { runnable: false }), '186:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '191:5'), { runnable: false }), '191:5'),
     })
   }
   return work
@@ -309,11 +313,11 @@ export function schedulePromote(given2: Work_, r: number, optional: boolean): Wo
 
 /**
  * Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
- * (spec/policy/actions/primitives.mu:192)
+ * (spec/policy/actions/primitives.mu:197)
  */
 export function scheduleMigration(given2: Work_, r: number, from2: number): Work_ {
-  const assignedNode = itemAt(given2.resources, r, '193:22').place
-  const partial = itemAt(given2.resources, r, '194:17').migration !== null
+  const assignedNode = itemAt(given2.resources, r, '198:22').place
+  const partial = itemAt(given2.resources, r, '199:17').migration !== null
   const start = ensureAction(given2, r, taskKey('Start'), assignedNode, true)
   const stop = ensureAction(start.work, r, taskKey('Stop'), from2, true)
   let work: Work_ = stop.work
@@ -322,15 +326,15 @@ export function scheduleMigration(given2: Work_, r: number, from2: number): Work
     work = migrateTo.work
     const key = migrateTo.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '201:5'), { migratable: true }), '201:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '206:5'), { migratable: true }), '206:5'),
     })
     const key2 = migrateTo.action
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         key2,
-        alter(itemAt(work.actions, key2, '202:5'), { needs: itemAt(work.actions, start.action, '202:48').needs }),
-        '202:5',
+        alter(itemAt(work.actions, key2, '207:5'), { needs: itemAt(work.actions, start.action, '207:48').needs }),
+        '207:5',
       ),
     })
   }
@@ -338,19 +342,19 @@ export function scheduleMigration(given2: Work_, r: number, from2: number): Work
   work = migrateFrom.work
   const key3 = migrateFrom.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '206:3'), { migratable: true }), '206:3'),
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '211:3'), { migratable: true }), '211:3'),
   })
   const key4 = start.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '207:3'), { migratable: true }), '207:3'),
+    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '212:3'), { migratable: true }), '212:3'),
   })
   const key5 = stop.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '208:3'), { migratable: true }), '208:3'),
+    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '213:3'), { migratable: true }), '213:3'),
   })
   const key6 = start.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '209:3'), { pseudo: true }), '209:3'),
+    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '214:3'), { pseudo: true }), '214:3'),
   })
   if (partial) {
     const key7 = migrateFrom.action
@@ -358,8 +362,8 @@ export function scheduleMigration(given2: Work_, r: number, from2: number): Work
       actions: replaceAt(
         work.actions,
         key7,
-        alter(itemAt(work.actions, key7, '211:5'), { needs: itemAt(work.actions, start.action, '211:50').needs }),
-        '211:5',
+        alter(itemAt(work.actions, key7, '216:5'), { needs: itemAt(work.actions, start.action, '216:50').needs }),
+        '216:5',
       ),
     })
     work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', Bond$After)

@@ -60,14 +60,14 @@ export function connectionStateOf(work: Work_, r: number, h: number): Contact {
     if (!resource.failed) {
       return 'Ends'
     }
-    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '29:95').fenced
-    return awaitsReconnect && !itemAt(work.hosts, h, '30:39').shutdown ? 'Comes' : 'Breaks'
+    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '30:95').fenced
+    return awaitsReconnect && !itemAt(work.hosts, h, '31:39').shutdown ? 'Comes' : 'Breaks'
   }
   if (currentNode === null) {
     return 'Comes'
   }
   if (currentNode !== null) {
-    if (onUncleanNode || !itemAt(work.hosts, currentNode, '34:40').online) {
+    if (onUncleanNode || !itemAt(work.hosts, currentNode, '35:40').online) {
       return 'Renews'
     }
   }
@@ -78,17 +78,17 @@ export function connectionStateOf(work: Work_, r: number, h: number): Contact {
 
 /**
  * Whether `h` is a remote node whose connection is unrecoverable.
- * (spec/policy/actions/remote-orderings.mu:40)
+ * (spec/policy/actions/remote-orderings.mu:41)
  */
 export function isUnrecoverable(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '40:64').connection
-  if (r !== null) return itemAt(work.hosts, h, '41:14').reach === 'Remote' && connectionStateOf(work, r, h) === 'Breaks'
+  const r = itemAt(work.hosts, h, '41:64').connection
+  if (r !== null) return itemAt(work.hosts, h, '42:14').reach === 'Remote' && connectionStateOf(work, r, h) === 'Breaks'
   return false
 }
 
 /**
  * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
- * (spec/policy/actions/remote-orderings.mu:46)
+ * (spec/policy/actions/remote-orderings.mu:47)
  */
 export function orderRemoteActions(work: Work_): Work_ {
   let work2: Work_ = work
@@ -96,11 +96,11 @@ export function orderRemoteActions(work: Work_): Work_ {
     return work2
   }
   for (const a of reverse(indices(work2.actions)).items) {
-    const action = itemAt(work2.actions, a, '49:18')
+    const action = itemAt(work2.actions, a, '50:18')
     const r = action.resource
     matched: {
       if (r !== null) {
-        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '51:54').connects !== null) {
+        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '52:54').connects !== null) {
           work2 = addOrdering(
             work2,
             Done$({ kind: 'Done', action: a }),
@@ -114,7 +114,7 @@ export function orderRemoteActions(work: Work_): Work_ {
         if (!action.pseudo) {
           const h = action.host
           if (h !== null) {
-            const c = itemAt(work2.hosts, h, '58:12').connection
+            const c = itemAt(work2.hosts, h, '59:12').connection
             if (c !== null) {
               work2 = orderRemoteAction(work2, a, r, h, c)
             } else {}
@@ -132,8 +132,8 @@ export function orderRemoteActions(work: Work_): Work_ {
 }
 
 /**
- * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
- * (spec/policy/actions/remote-orderings.mu:66)
+ * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from node_in_maintenance in
+ * its `node_state`. (spec/policy/actions/remote-orderings.mu:68)
  */
 export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   let work2: Work_ = work
@@ -143,20 +143,20 @@ export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   const a = size(work2.actions)
   work2 = appendAction(work2, null, taskKey('Maintained'), null, false)
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '72:3'), { pseudo: true }), '72:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '74:3'), { pseudo: true }), '74:3'),
   })
   return work2
 }
 
 /**
  * Orders action `a` of resource `r` on the remote or guest node `h`.
- * (spec/policy/actions/remote-orderings.mu:76)
+ * (spec/policy/actions/remote-orderings.mu:78)
  */
 export function orderRemoteAction(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(given2.actions, a, '78:6').task === 'Start') {
-    for (const b of itemAt(given2.acts, r, '80:14').items) {
-      if (itemAt(given2.actions, b, '81:10').task === 'Stop' && itemAt(given2.actions, b, '81:44').host !== h) {
+  if (itemAt(given2.actions, a, '80:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '82:14').items) {
+      if (itemAt(given2.actions, b, '83:10').task === 'Stop' && itemAt(given2.actions, b, '83:44').host !== h) {
         work = addOrdering(
           work,
           Any$({ kind: 'Any', resource: connection, key: taskKey('Start') }),
@@ -173,7 +173,7 @@ export function orderRemoteAction(given2: Work_, a: number, r: number, h: number
 
 /**
  * Orders an action after the start of a connection or container. An unrunnable start blocks it.
- * (spec/policy/actions/remote-orderings.mu:93)
+ * (spec/policy/actions/remote-orderings.mu:95)
  */
 export function orderAfterStart(work: Work_, connection: number, a: number, orderFlags: SortedSet<Bond>): Work_ {
   return addOrdering(
@@ -184,7 +184,7 @@ export function orderAfterStart(work: Work_, connection: number, a: number, orde
   )
 }
 
-/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:102) */
+/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:104) */
 export function orderBeforeStop(work: Work_, a: number, connection: number, orderFlags: SortedSet<Bond>): Work_ {
   return addOrdering(
     work,
@@ -196,12 +196,12 @@ export function orderBeforeStop(work: Work_, a: number, connection: number, orde
 
 /**
  * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
- * (spec/policy/actions/remote-orderings.mu:106)
+ * (spec/policy/actions/remote-orderings.mu:108)
  */
 export function orderOnRemoteNode(given2: Work_, a: number, h: number, connection: number): Work_ {
-  const action = itemAt(given2.actions, a, '107:16')
+  const action = itemAt(given2.actions, a, '109:16')
   const state2 = connectionStateOf(given2, connection, h)
-  const ends = itemAt(given2.resources, connection, '109:14').next === stopped
+  const stops = itemAt(given2.resources, connection, '111:15').next === stopped
   if (action.key.interval > 0) {
     return orderAfterStart(given2, connection, a, Bond$Implies)
   }
@@ -224,7 +224,7 @@ export function orderOnRemoteNode(given2: Work_, a: number, h: number, connectio
   return action.task === 'Stop' || action.task === 'MigrateTo' || action.task === 'MigrateFrom'
     ? state2 === 'Breaks'
         ? markUnclean(given2, h, CutOffActive$({ kind: 'CutOffActive' }))
-        : state2 === 'Holds' || ends
+        : state2 === 'Holds' || stops
             ? orderBeforeStop(given2, a, connection, Bond$Implied)
             : orderAfterStart(given2, connection, a, emptySet<Bond>())
     : orderOtherAction(given2, a, h, connection, state2)
@@ -232,10 +232,10 @@ export function orderOnRemoteNode(given2: Work_, a: number, h: number, connectio
 
 /**
  * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
- * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:126)
+ * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:128)
  */
 export function orderOtherAction(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '128:35').task === 'Monitor'
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '130:35').task === 'Monitor'
     ? markUnclean(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
   return activeNodeOf(work, connection) !== null && state2 === 'Ends'
@@ -245,18 +245,18 @@ export function orderOtherAction(given2: Work_, a: number, h: number, connection
 
 /**
  * Orders an action on a guest node relative to its connection and container.
- * (spec/policy/actions/remote-orderings.mu:138)
+ * (spec/policy/actions/remote-orderings.mu:140)
  */
 export function orderOnGuestNode(given2: Work_, a: number, connection: number, container: number): Work_ {
-  const task = itemAt(given2.actions, a, '139:14').task
-  if (itemAt(given2.actions, a, '140:6').key.interval > 0) {
+  const task = itemAt(given2.actions, a, '141:14').task
+  if (itemAt(given2.actions, a, '142:6').key.interval > 0) {
     return task === 'Monitor' ? orderAfterStart(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
     return orderAfterStart(orderAfterStart(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
-    return itemAt(given2.resources, container, '148:15').failed
+    return itemAt(given2.resources, container, '150:15').failed
       ? given2
       : orderBeforeStop(given2, a, connection, emptySet<Bond>())
   }

@@ -26,12 +26,15 @@ import { cloneNodeMax, colocated, interleaved } from '../../policy/unpack/resour
  * Applies a colocation to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
  * an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
  * Resources" in Pacemaker Explained, with roles and `interleave`.
+ *
+ * A resource is `assigned` once its placement is decided, even if it got no node. The role of a bundle's container is that of the
+ * instance inside it (`roleHolder`).
  */
 
 const file = 'spec/policy/assign/apply-colocation.mu'
 const { itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** `delta` is the change in the dependent's promotion priority. (spec/policy/assign/apply-colocation.mu:15) */
+/** `delta` is the change in the dependent's promotion priority. (spec/policy/assign/apply-colocation.mu:18) */
 export type Applied = Rec & { readonly work: Work_; readonly delta: number }
 
 export const AppliedShape: RecordShape = {
@@ -44,20 +47,20 @@ export const AppliedShape: RecordShape = {
 const Applied$ = maker<Applied>('work', 'delta')
 
 /**
- * Applies a colocation according to the variant of the dependent. A colocated group is represented by its first member.
- * (spec/policy/assign/apply-colocation.mu:18)
+ * Applies a colocation according to the variant of the dependent. A group is represented by its first member. The colocation has no
+ * effect if either side is a group with collocated=false. (spec/policy/assign/apply-colocation.mu:22)
  */
 export function applyColocation(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, dependent, '19:18')
+      const resource = itemAt(given2.resources, dependent, '23:18')
       if (resource.sort !== 'Group') {
         return applyWithPrimary(given2, dependent, primary, c)
       }
       if (!colocated(given2, dependent)) {
         return Applied$({ work: given2, delta: 0 })
       }
-      const first2 = applyColocation(given2, itemAt(resource.members, 0, '22:38'), primary, c)
+      const first2 = applyColocation(given2, itemAt(resource.members, 0, '26:38'), primary, c)
       if (first2.delta === 0) {
         return first2
       }
@@ -66,27 +69,27 @@ export function applyColocation(given2: Work_, dependent: number, primary: numbe
         resources: replaceAt(
           work.resources,
           dependent,
-          alter(itemAt(work.resources, dependent, '25:3'), {
-            priority: plus(first2.delta, itemAt(work.resources, dependent, '25:59').priority),
+          alter(itemAt(work.resources, dependent, '29:3'), {
+            priority: plus(first2.delta, itemAt(work.resources, dependent, '29:59').priority),
           }),
-          '25:3',
+          '29:3',
         ),
       })
       return Applied$({ work, delta: first2.delta })
     },
-    '18:1',
+    '22:1',
   )
 }
 
 /**
  * Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
  * INFINITY, so that all members must be able to run, and otherwise by its first.
- * (spec/policy/assign/apply-colocation.mu:31)
+ * (spec/policy/assign/apply-colocation.mu:35)
  */
 export function applyWithPrimary(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
     () => {
-      const other = itemAt(given2.resources, primary, '32:15')
+      const other = itemAt(given2.resources, primary, '36:15')
       if (!other.assigned) {
         return Applied$({ work: given2, delta: 0 })
       }
@@ -96,54 +99,54 @@ export function applyWithPrimary(given2: Work_, dependent: number, primary: numb
         ? applyWithPrimary(
             given2,
             dependent,
-            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '41:75'),
+            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '45:75'),
             c,
           )
         : Applied$({ work: given2, delta: 0 })
       if (it === 'Clone') return applyWithClone(given2, dependent, primary, c)
       return applyWithBundle(given2, dependent, primary, c)
     },
-    '31:1',
+    '35:1',
   )
 }
 
-/** Applies a colocation with a primitive, if the roles match. (spec/policy/assign/apply-colocation.mu:51) */
+/** Applies a colocation with a primitive, if the roles match. (spec/policy/assign/apply-colocation.mu:55) */
 export function applyWithPrimitive(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, dependent, '52:18')
-  const own = itemAt(given2.resources, roleHolder(given2, dependent), '53:13')
+  const resource = itemAt(given2.resources, dependent, '56:18')
+  const own = itemAt(given2.resources, roleHolder(given2, dependent), '57:13')
   const byRole = c.dependentRole >= unpromoted && own.promotable && own.parent !== null
   if (byRole && own.assigned) {
     return applyToPriority(given2, dependent, primary, c)
   }
   const fits = (c.dependentRole === unknown_ || c.dependentRole === own.next) &&
     (c.primaryRole === unknown_ ||
-      c.primaryRole === itemAt(given2.resources, roleHolder(given2, primary), '58:57').next)
+      c.primaryRole === itemAt(given2.resources, roleHolder(given2, primary), '62:57').next)
   if (resource.assigned || !fits) {
     return Applied$({ work: given2, delta: 0 })
   }
   return Applied$({
-    work: applyToNodeScores(given2, dependent, itemAt(given2.resources, primary, '60:69').place, c),
+    work: applyToNodeScores(given2, dependent, itemAt(given2.resources, primary, '64:69').place, c),
     delta: 0,
   })
 }
 
 /**
  * Updates the dependent's scores for a primary that is assigned to `primaryNode`. An optional colocation is skipped if it would
- * leave no allowed node. (spec/policy/assign/apply-colocation.mu:65)
+ * leave no allowed node. (spec/policy/assign/apply-colocation.mu:69)
  */
 export function applyToNodeScores(given2: Work_, r: number, primaryNode: number | null, c: Pull): Work_ {
   if (primaryNode === null && c.score < 0) {
     return given2
   }
-  const before2 = itemAt(given2.resources, r, '67:16').scores
+  const before2 = itemAt(given2.resources, r, '71:16').scores
   const after = new List<number | null>(
     indices(before2).items.map(
-      h => given(itemAt(before2, h, '69:11'), it => it === null ? null : colocatedScore(given2, it, h, primaryNode, c))
+      h => given(itemAt(before2, h, '73:11'), it => it === null ? null : colocatedScore(given2, it, h, primaryNode, c))
     ),
   )
   if (abs(c.score) < infinity &&
     !indices(after).items.some(
-      h2 => available(itemAt(given2.hosts, h2, '75:68')) && (itemAt(after, h2, '75:88') ?? -1) >= 0
+      h2 => available(itemAt(given2.hosts, h2, '79:68')) && (itemAt(after, h2, '79:88') ?? -1) >= 0
     )) {
     return given2
   }
@@ -152,27 +155,27 @@ export function applyToNodeScores(given2: Work_, r: number, primaryNode: number 
 
 /**
  * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
- * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:83)
+ * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:87)
  */
 export function colocatedScore(work: Work_, score: number, h: number, primaryNode: number | null, c: Pull): number {
   if (primaryNode === null) return plus(negate(c.score), score)
   return h === primaryNode && c.attribute === '#uname' ||
     c.attribute !== '#uname' &&
-      sameAttribute(itemAt(work.hosts, h, '93:52'), itemAt(work.hosts, primaryNode, '93:67'), c.attribute)
+      sameAttribute(itemAt(work.hosts, h, '97:52'), itemAt(work.hosts, primaryNode, '97:67'), c.attribute)
     ? c.score < infinity ? plus(c.score, score) : score
     : c.score >= infinity ? negate(infinity) : score
 }
 
 /**
  * Applies a colocation to the promotion priority of an assigned instance.
- * (spec/policy/assign/apply-colocation.mu:100)
+ * (spec/policy/assign/apply-colocation.mu:104)
  */
 export function applyToPriority(given2: Work_, r: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, r, '101:18')
-  const other = itemAt(given2.resources, primary, '102:15')
+  const resource = itemAt(given2.resources, r, '105:18')
+  const other = itemAt(given2.resources, primary, '106:15')
   const wrongRole = other.place !== null &&
     c.primaryRole !== unknown_ &&
-    c.primaryRole !== itemAt(given2.resources, roleHolder(given2, primary), '106:28').next
+    c.primaryRole !== itemAt(given2.resources, roleHolder(given2, primary), '110:28').next
   if (resource.place === null || wrongRole) {
     return Applied$({ work: given2, delta: 0 })
   }
@@ -184,7 +187,7 @@ export function applyToPriority(given2: Work_, r: number, primary: number, c: Pu
         ? it === there ||
             c.attribute !== '#uname' &&
               there >= 0 &&
-              sameAttribute(itemAt(given2.hosts, it, '112:69'), itemAt(given2.hosts, there, '112:85'), c.attribute)
+              sameAttribute(itemAt(given2.hosts, it, '116:69'), itemAt(given2.hosts, there, '116:85'), c.attribute)
         : false,
   )
   const delta: number = colocatedHere
@@ -195,8 +198,8 @@ export function applyToPriority(given2: Work_, r: number, primary: number, c: Pu
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '120:3'), { priority: plus(delta, resource.priority) }),
-      '120:3',
+      alter(itemAt(work.resources, r, '124:3'), { priority: plus(delta, resource.priority) }),
+      '124:3',
     ),
   })
   return Applied$({ work, delta })
@@ -204,13 +207,13 @@ export function applyToPriority(given2: Work_, r: number, primary: number, c: Pu
 
 /**
  * Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
- * (spec/policy/assign/apply-colocation.mu:125)
+ * (spec/policy/assign/apply-colocation.mu:129)
  */
 export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '126:18')
-      if (itemAt(given2.resources, clone, '127:6').promotable && c.primaryRole !== unknown_) {
+      const resource = itemAt(given2.resources, r, '130:18')
+      if (itemAt(given2.resources, clone, '131:6').promotable && c.primaryRole !== unknown_) {
         if (!resource.assigned) {
           return Applied$({ work: applyRoleToNodeScores(given2, r, clone, c), delta: 0 })
         }
@@ -225,31 +228,31 @@ export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull)
       }
       if (c.score >= infinity) {
         const primaryNodes = setOf<number | null>(
-          itemAt(given2.resources, clone, '143:16').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
+          itemAt(given2.resources, clone, '147:16').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
             i2 => assignedNodeOf(given2, i2)
           ),
         )
         return Applied$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
       }
       let all: Applied = Applied$({ work: given2, delta: 0 })
-      for (const i3 of itemAt(given2.resources, clone, '149:12').members.items) {
+      for (const i3 of itemAt(given2.resources, clone, '153:12').members.items) {
         const one = applyWithPrimary(all.work, r, i3, c)
         all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
       }
       return all
     },
-    '125:1',
+    '129:1',
   )
 }
 
 /**
  * Applies a colocation with a bundle, which is located where its containers are.
- * (spec/policy/assign/apply-colocation.mu:157)
+ * (spec/policy/assign/apply-colocation.mu:161)
  */
 export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
   return nested(
     () => {
-      const dependent = itemAt(given2.resources, c.dependent, '158:19').sort
+      const dependent = itemAt(given2.resources, c.dependent, '162:19').sort
       if (dependent === 'Clone' || dependent === 'Bundle') {
         const i = compatibleInstance(given2, r, bundle, unknown_, false)
         if (i !== null) return applyColocation(given2, r, i, c)
@@ -265,56 +268,58 @@ export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pul
       }
       const primaryNodes = setOf<number | null>(
         containers(given2, bundle).items.filter(
-          i3 => !itemAt(given2.resources, i3, '177:15').blocked &&
-            (c.primaryRole !== promoted || itemAt(given2.resources, roleHolder(given2, i3), '178:41').next === promoted)
-        ).map(i3 => itemAt(given2.resources, i3, '175:5').place),
+          i3 => !itemAt(given2.resources, i3, '181:15').blocked &&
+            (c.primaryRole !== promoted || itemAt(given2.resources, roleHolder(given2, i3), '182:41').next === promoted)
+        ).map(i3 => itemAt(given2.resources, i3, '179:5').place),
       )
       return Applied$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
     },
-    '157:1',
+    '161:1',
   )
 }
 
-/** Bans a resource from all nodes except `primaryNodes`. (spec/policy/assign/apply-colocation.mu:184) */
+/** Bans a resource from all nodes except `primaryNodes`. (spec/policy/assign/apply-colocation.mu:188) */
 export function restrictToNodes(work: Work_, r: number, primaryNodes: SortedSet<number | null>, c: Pull): Work_ {
-  return replaceScores(work, r, onlyOn(itemAt(work.resources, r, '185:33').scores, primaryNodes), c.name)
+  return replaceScores(work, r, onlyOn(itemAt(work.resources, r, '189:33').scores, primaryNodes), c.name)
 }
 
 /**
  * Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
- * (spec/policy/assign/apply-colocation.mu:188)
+ * (spec/policy/assign/apply-colocation.mu:192)
  */
 export function interleaves(work: Work_, c: Pull): boolean {
-  return (itemAt(work.resources, c.dependent, '189:4').sort === 'Clone' ||
-    itemAt(work.resources, c.dependent, '189:52').sort === 'Bundle') &&
+  return (itemAt(work.resources, c.dependent, '193:4').sort === 'Clone' ||
+    itemAt(work.resources, c.dependent, '193:52').sort === 'Bundle') &&
     interleaved(work, c.dependent) &&
     cloneNodeMax(work, c.dependent) === cloneNodeMax(work, c.primary)
 }
 
 /**
- * Updates the scores of an unassigned dependent from the instances that will have the primary's role.
- * (spec/policy/assign/apply-colocation.mu:194)
+ * Updates the scores of an unassigned dependent from the instances that will have the primary's role. A score below INFINITY is added
+ * on the nodes that match theirs. INFINITY adds each instance's own score on its node and bans the other nodes, unless both roles are
+ * Promoted: that restricts only the promotion (see `applyRoleToPriority`).
+ * (spec/policy/assign/apply-colocation.mu:200)
  */
 export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c: Pull): Work_ {
   const instances = new List<number>(
-    itemAt(given2.resources, clone, '197:14').members.items.filter(
+    itemAt(given2.resources, clone, '203:14').members.items.filter(
       i => assignedNodeOf(given2, i) !== null && nextRoleOf(given2, i) === c.primaryRole
     ),
   )
-  let scores: List<number | null> = itemAt(given2.resources, r, '200:16').scores
+  let scores: List<number | null> = itemAt(given2.resources, r, '206:16').scores
   if (c.score < infinity) {
     for (const i2 of instances.items) {
       const p = assignedNodeOf(given2, i2)
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(scores, h, '205:15'),
+            itemAt(scores, h, '211:15'),
             it =>
               it !== null && (p === h ||
                 c.attribute !== '#uname' &&
-                  sameAttribute(itemAt(given2.hosts, h, '207:58'), itemAt(given2.hosts, p ?? 0, '207:74'), c.attribute))
+                  sameAttribute(itemAt(given2.hosts, h, '213:58'), itemAt(given2.hosts, p ?? 0, '213:74'), c.attribute))
                 ? plus(it, c.score)
-                : itemAt(scores, h, '209:16'),
+                : itemAt(scores, h, '215:16'),
           )
         ),
       )
@@ -326,7 +331,7 @@ export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c
     scores = new List<number | null>(
       indices(scores).items.map(
         h2 => given(
-          itemAt(scores, h2, '217:13'),
+          itemAt(scores, h2, '223:13'),
           it2 =>
             it2 === null ? null : given(get(primaryNodes, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
         )
@@ -338,22 +343,22 @@ export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c
 
 /**
  * The score of an instance, or of its first member, on its assigned node.
- * (spec/policy/assign/apply-colocation.mu:234)
+ * (spec/policy/assign/apply-colocation.mu:240)
  */
 export function scoreOnAssignedNode(work: Work_, i: number): number {
   let r: number = i
-  for (let turn = 0; size(itemAt(work.resources, r, '236:9').members) !== 0; turn++) {
-    round(turn, 10, '236:3')
-    r = itemAt(itemAt(work.resources, r, '236:57').members, 0, '236:57')
+  for (let turn = 0; size(itemAt(work.resources, r, '242:9').members) !== 0; turn++) {
+    round(turn, 10, '242:3')
+    r = itemAt(itemAt(work.resources, r, '242:57').members, 0, '242:57')
   }
-  const h = itemAt(work.resources, r, '237:16').place
-  if (h !== null) return itemAt(itemAt(work.resources, r, '238:16').scores, h, '238:16') ?? 0
+  const h = itemAt(work.resources, r, '243:16').place
+  if (h !== null) return itemAt(itemAt(work.resources, r, '244:16').scores, h, '244:16') ?? 0
   return 0
 }
 
 /**
  * Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
- * prevents its promotion. (spec/policy/assign/apply-colocation.mu:245)
+ * prevents its promotion. (spec/policy/assign/apply-colocation.mu:251)
  */
 export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: Pull): Applied {
   const other = partnerInstance(given2, r, clone, c.primaryRole, c.attribute)
@@ -366,10 +371,10 @@ export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: 
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '250:3'), {
-        priority: other === null ? delta : plus(itemAt(work.resources, r, '250:71').priority, delta),
+      alter(itemAt(work.resources, r, '256:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '256:71').priority, delta),
       }),
-      '250:3',
+      '256:3',
     ),
   })
   return Applied$({ work, delta })
@@ -377,7 +382,7 @@ export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: 
 
 /**
  * The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
- * (spec/policy/assign/apply-colocation.mu:255)
+ * (spec/policy/assign/apply-colocation.mu:261)
  */
 export function partnerInstance(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
   const p = assignedNodeOf(work, r)
@@ -386,7 +391,7 @@ export function partnerInstance(work: Work_, r: number, clone: number, role: num
       return first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => sameAttribute(itemAt(work.hosts, h, '267:29'), itemAt(work.hosts, p, '267:44'), attribute) &&
+            h => sameAttribute(itemAt(work.hosts, h, '273:29'), itemAt(work.hosts, p, '273:44'), attribute) &&
               instanceAt(work, clone, h, role, false) !== null
           ).map(h => instanceAt(work, clone, h, role, false) ?? r),
         ),

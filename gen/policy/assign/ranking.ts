@@ -16,8 +16,9 @@ import { infinity, weightOf } from '../../policy/scores.ts'
 import { type Work_, activeNodeOf, available, noIndices } from '../../policy/state.ts'
 
 /**
- * The sort orders for assignment: of clone instances, which decides those that keep their nodes or are promoted, and of
- * top-level resources under a non-default placement-strategy (the order of resource assignment in Pacemaker Explained).
+ * Sorts resources for assignment. The order of clone instances decides which of them keep their nodes or are promoted. Top-level
+ * resources are sorted here only under a non-default placement-strategy (the order of resource assignment in Pacemaker Explained).
+ * A lower sort key comes first, so scores and priorities are negated.
  */
 
 const file = 'spec/policy/assign/ranking.mu'
@@ -25,11 +26,11 @@ const { itemAt, nested } = partialOps(file)
 
 const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
-/** The current node of an instance, if it is still allowed there. (spec/policy/assign/ranking.mu:11) */
+/** The current node of an instance, if it is still allowed there. (spec/policy/assign/ranking.mu:12) */
 export function allowedCurrentNode(work: Work_, i: number): number | null {
   const h = activeNodeOf(work, i)
   if (h !== null) {
-    if ((itemAt(itemAt(work.resources, i, '12:17').scores, h, '12:17') ?? -1) >= 0) {
+    if ((itemAt(itemAt(work.resources, i, '13:17').scores, h, '13:17') ?? -1) >= 0) {
       return h
     }
   }
@@ -38,29 +39,29 @@ export function allowedCurrentNode(work: Work_, i: number): number | null {
   }
 }
 
-/** spec/policy/assign/ranking.mu:16 */
+/** spec/policy/assign/ranking.mu:17 */
 export function didFail(work: Work_, r: number): boolean {
   return nested(
     () => {
-      return itemAt(work.resources, r, '17:3').failed ||
-        itemAt(work.resources, r, '17:43').members.items.some(m => didFail(work, m))
+      return itemAt(work.resources, r, '18:3').failed ||
+        itemAt(work.resources, r, '18:43').members.items.some(m => didFail(work, m))
     },
-    '16:1',
+    '17:1',
   )
 }
 
 /**
  * Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
- * decide. (spec/policy/assign/ranking.mu:21)
+ * decide. (spec/policy/assign/ranking.mu:22)
  */
 export function sortedInstances(work: Work_, instances: List<number>): List<number> {
   return new List<number>(
     sortBy(
       instances.items,
       i => [
-        Math.max(1, size(itemAt(work.resources, i, '27:12').active)),
+        Math.max(1, size(itemAt(work.resources, i, '28:12').active)),
         activeNodeOf(work, i) !== null && allowedCurrentNode(work, i) === null ? 1 : 0,
-        negate(itemAt(work.resources, i, '29:14').priority),
+        negate(itemAt(work.resources, i, '30:14').priority),
         instanceSortKey(work, i),
       ],
     ),
@@ -69,23 +70,23 @@ export function sortedInstances(work: Work_, instances: List<number>): List<numb
 
 /**
  * A sort key that prefers, in this order: active on an allowed node, that node available, not failed, a higher colocation score
- * there, and a lower instance number. (spec/policy/assign/ranking.mu:34)
+ * there, and a lower instance number. (spec/policy/assign/ranking.mu:35)
  */
 export function instanceSortKey(work: Work_, i: number): List<number> {
   const h = allowedCurrentNode(work, i)
   if (h === null) return List.of<number>(1)
   return List.of<number>(
     0,
-    available(itemAt(work.hosts, h, '39:20')) ? 0 : 1,
+    available(itemAt(work.hosts, h, '40:20')) ? 0 : 1,
     didFail(work, i) ? 1 : 0,
     negate(colocationScoreOn(work, i, h)),
-    itemAt(work.resources, i, '42:7').number ?? 0,
+    itemAt(work.resources, i, '43:7').number ?? 0,
   )
 }
 
 /**
- * The score that the colocations of `r`, in both directions, give to node `h`.
- * (spec/policy/assign/ranking.mu:47)
+ * The score that the colocations of `r` give to node `h`: both those in which it is the dependent (`thisWithColocations`) and those
+ * in which it is the primary (`withThisColocations`). (spec/policy/assign/ranking.mu:49)
  */
 export function colocationScoreOn(work: Work_, r: number, h: number): number {
   if (size(thisWithColocations(work, r)) === 0 && size(withThisColocations(work, r)) === 0) {
@@ -95,42 +96,43 @@ export function colocationScoreOn(work: Work_, r: number, h: number): number {
     indices(work.hosts).items.map(other => other === h ? 0 : null),
   )
   for (const i of thisWithColocations(work, r).items) {
-    const c = itemAt(work.colocations, i, '51:13')
+    const c = itemAt(work.colocations, i, '53:13')
     const mode = Spread$({ upwards: false, active: false, gentle: false })
     scores = propagatedScores(work, c.primary, scores, c, weightOf(c.score), mode, emptySet<number>())
   }
   for (const i2 of withThisColocations(work, r).items) {
-    const c2 = itemAt(work.colocations, i2, '56:13')
+    const c2 = itemAt(work.colocations, i2, '58:13')
     if (influences(work, c2, r)) {
       const mode2 = Spread$({ upwards: false, active: false, gentle: true })
       scores = propagatedScores(work, c2.dependent, scores, c2, weightOf(c2.score), mode2, emptySet<number>())
     }
   }
-  return itemAt(scores, h, '62:10') ?? 0
+  return itemAt(scores, h, '64:10') ?? 0
 }
 
-/** Sorts the top-level resources by priority, then by `resourceSortKey`. (spec/policy/assign/ranking.mu:66) */
+/** Sorts the top-level resources by priority, then by `resourceSortKey`. (spec/policy/assign/ranking.mu:68) */
 export function sortedResources(given2: Work_): List<number> {
   const nodes = rankedNodes(given2, new List<number | null>(given2.hosts.items.map(() => 0)))
   return new List<number>(
     sortBy(
       given2.top.items,
-      r => [negate(itemAt(given2.resources, r, '68:36').priority), resourceSortKey(given2, r, nodes)],
+      r => [negate(itemAt(given2.resources, r, '70:36').priority), resourceSortKey(given2, r, nodes)],
     ),
   )
 }
 
 /**
- * A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. The scores include those of
- * the resource's primaries. (spec/policy/assign/ranking.mu:73)
+ * A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. An inactive resource counts as
+ * having -INFINITY on its current node. The scores include those of the resource's primaries.
+ * (spec/policy/assign/ranking.mu:75)
  */
 export function resourceSortKey(work: Work_, r: number, nodes: List<number>): List<number> {
-  const representative: number = itemAt(work.resources, r, '75:27').sort === 'Group'
-    ? last(itemAt(work.resources, r, '75:72').members) ?? r
+  const representative: number = itemAt(work.resources, r, '77:27').sort === 'Group'
+    ? last(itemAt(work.resources, r, '77:72').members) ?? r
     : r
-  let scores: List<number | null> = itemAt(work.resources, representative, '76:16').scores
+  let scores: List<number | null> = itemAt(work.resources, representative, '78:16').scores
   for (const i of (anyNodeAllowed(work, scores) ? thisWithColocations(work, representative) : noIndices).items) {
-    const c = itemAt(work.colocations, i, '78:13')
+    const c = itemAt(work.colocations, i, '80:13')
     scores = propagatedScores(
       work,
       c.primary,
@@ -143,10 +145,10 @@ export function resourceSortKey(work: Work_, r: number, nodes: List<number>): Li
   }
   const here: number = given(
     activeNodeOf(work, r),
-    it => it !== null ? negate(itemAt(scores, it, '90:18') ?? negate(infinity)) : infinity,
+    it => it !== null ? negate(itemAt(scores, it, '92:18') ?? negate(infinity)) : infinity,
   )
   return concat(
     List.of<number>(here),
-    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '93:22') ?? negate(infinity)))),
+    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '95:22') ?? negate(infinity)))),
   )
 }

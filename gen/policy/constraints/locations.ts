@@ -21,6 +21,9 @@ import { holdsOn } from '../../policy/values.ts'
 /**
  * Turns location constraints and stickiness into node scores. This implements "Deciding Which Nodes a Resource Can Run On" in
  * Pacemaker Explained, with location rules, resource-discovery and resource-stickiness.
+ *
+ * Scores are lists indexed by node. A location has None for a node that it does not match. A resource has None for a node that is not
+ * among its allowed nodes; to allow a node is to give it the score 0.
  */
 
 const file = 'spec/policy/constraints/locations.mu'
@@ -30,7 +33,7 @@ const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
 /**
  * Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
- * (spec/policy/constraints/locations.mu:12)
+ * (spec/policy/constraints/locations.mu:15)
  */
 export function unpackLocation(work: Work_, l: Location): Work_ {
   let work2: Work_ = work
@@ -57,8 +60,8 @@ export function unpackLocation(work: Work_, l: Location): Work_ {
       resources: replaceAt(
         work2.resources,
         key,
-        alter(itemAt(work2.resources, key, '33:40'), { exclusive: true }),
-        '33:40',
+        alter(itemAt(work2.resources, key, '36:40'), { exclusive: true }),
+        '36:40',
       ),
     })
   }
@@ -68,16 +71,16 @@ export function unpackLocation(work: Work_, l: Location): Work_ {
     resources: replaceAt(
       work2.resources,
       key2,
-      alter(itemAt(work2.resources, key2, '35:3'), {
-        locations: append(itemAt(work2.resources, l.resource, '35:50').locations, location),
+      alter(itemAt(work2.resources, key2, '38:3'), {
+        locations: append(itemAt(work2.resources, l.resource, '38:50').locations, location),
       }),
-      '35:3',
+      '38:3',
     ),
   })
   return work2
 }
 
-/** Applies all location constraints, in reverse order of creation. (spec/policy/constraints/locations.mu:39) */
+/** Applies all location constraints, in reverse order of creation. (spec/policy/constraints/locations.mu:42) */
 export function applyLocations(work: Work_): Work_ {
   let work2: Work_ = work
   for (const l of reverse(work2.locations).items) {
@@ -87,15 +90,16 @@ export function applyLocations(work: Work_): Work_ {
 }
 
 /**
- * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
- * members of a colocated group, which follow the first. (spec/policy/constraints/locations.mu:45)
+ * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the members of
+ * a group after the first, which they follow, unless the group has collocated=false.
+ * (spec/policy/constraints/locations.mu:48)
  */
 export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       work2 = applyToResource(work2, r, l, addScores)
-      const resource = itemAt(work2.resources, r, '47:18')
+      const resource = itemAt(work2.resources, r, '50:18')
       if (resource.sort === 'Bundle') {
         work2 = applyToBundle(work2, r, l)
         return work2
@@ -106,18 +110,18 @@ export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolea
       }
       const chained = resource.sort === 'Group' && colocated(work2, r)
       for (const i of indices(resource.members).items) {
-        work2 = applyLocation(work2, itemAt(resource.members, i, '59:27'), l, addScores && (i === 0 || !chained))
+        work2 = applyLocation(work2, itemAt(resource.members, i, '62:27'), l, addScores && (i === 0 || !chained))
       }
       return work2
     },
-    '45:1',
+    '48:1',
   )
 }
 
 /**
- * Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
- * earlier one copies its result, unless that involved a logged score change.
- * (spec/policy/constraints/locations.mu:64)
+ * Applies a location to the instances of a clone. As an optimisation for large clones, an instance copies the result of an earlier
+ * one (`template`) that was in the same state. A result that added to `scoreChanges`, the log that explains scores, is not copied,
+ * because each instance needs its own entries there. (spec/policy/constraints/locations.mu:68)
  */
 export function applyToInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
   return nested(
@@ -128,18 +132,18 @@ export function applyToInstances(given2: Work_, members: List<number>, l: Spot, 
         matched: {
           if (template !== null) {
             const m = template
-            if (isAlike(itemAt(given2.resources, m, '69:29'), itemAt(given2.resources, i, '69:49'))) {
-              const updated = itemAt(work.resources, m, '70:23')
+            if (isAlike(itemAt(given2.resources, m, '73:29'), itemAt(given2.resources, i, '73:49'))) {
+              const updated = itemAt(work.resources, m, '74:23')
               work = alter(work, {
                 resources: replaceAt(
                   work.resources,
                   i,
-                  alter(itemAt(work.resources, i, '71:30'), {
+                  alter(itemAt(work.resources, i, '75:30'), {
                     exclusive: updated.exclusive,
                     discovery: updated.discovery,
                     scores: updated.scores,
                   }),
-                  '71:9',
+                  '75:9',
                 ),
               })
               break matched
@@ -148,7 +152,7 @@ export function applyToInstances(given2: Work_, members: List<number>, l: Spot, 
           {
             const logged = size(work.shifts)
             work = applyLocation(work, i, l, addScores)
-            template = (itemAt(work.resources, i, '81:14').sort === 'Primitive' && size(work.shifts) === logged
+            template = (itemAt(work.resources, i, '85:14').sort === 'Primitive' && size(work.shifts) === logged
               ? i
               : null) as number | null
             break matched
@@ -157,11 +161,11 @@ export function applyToInstances(given2: Work_, members: List<number>, l: Spot, 
       }
       return work
     },
-    '64:1',
+    '68:1',
   )
 }
 
-/** Whether a location would have the same effect on two resources. (spec/policy/constraints/locations.mu:89) */
+/** Whether a location would have the same effect on two resources. (spec/policy/constraints/locations.mu:93) */
 export function isAlike(one: Resource, other: Resource): boolean {
   return one.next === other.next &&
     one.exclusive === other.exclusive &&
@@ -171,13 +175,13 @@ export function isAlike(one: Resource, other: Resource): boolean {
 
 /**
  * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
- * (spec/policy/constraints/locations.mu:96)
+ * (spec/policy/constraints/locations.mu:100)
  */
 export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, bundle, '97:12').replicas.items) {
+      for (const p of itemAt(work2.resources, bundle, '101:12').replicas.items) {
         work2 = applyToResource(work2, p.container, l, true)
         const a = p.address
         if (a !== null) {
@@ -190,42 +194,42 @@ export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
       )
       return work2
     },
-    '96:1',
+    '100:1',
   )
 }
 
 /**
- * Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
- * (spec/policy/constraints/locations.mu:108)
+ * Applies a location to one resource, if its role is the resource's next role or `unknown`, which matches any. It allows the nodes,
+ * adds the scores and sets the discovery mode. (spec/policy/constraints/locations.mu:113)
  */
 export function applyToResource(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '109:38').next) {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '114:38').next) {
     return given2
   }
   let work: Work_ = given2
-  const resource = itemAt(given2.resources, r, '111:18')
-  const nodes = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '112:51') !== null))
-  if (nodes.items.some(h2 => itemAt(resource.scores, h2, '114:25') === null)) {
+  const resource = itemAt(given2.resources, r, '116:18')
+  const nodes = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '117:51') !== null))
+  if (nodes.items.some(h2 => itemAt(resource.scores, h2, '119:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '115:5'), {
+        alter(itemAt(work.resources, r, '120:5'), {
           scores: new List<number | null>(
             indices(l.scores).items.map(
-              h3 => itemAt(resource.scores, h3, '116:10') === null && itemAt(l.scores, h3, '116:41') !== null
+              h3 => itemAt(resource.scores, h3, '121:10') === null && itemAt(l.scores, h3, '121:41') !== null
                 ? 0
-                : itemAt(resource.scores, h3, '116:79')
+                : itemAt(resource.scores, h3, '121:79')
             ),
           ),
         }),
-        '115:5',
+        '120:5',
       ),
     })
   }
   for (const h4 of nodes.items) {
-    if (addScores && itemAt(l.scores, h4, '121:22') !== 0) {
-      work = addNodeScore(work, r, h4, itemAt(l.scores, h4, '121:72') ?? 0, l.name)
+    if (addScores && itemAt(l.scores, h4, '126:22') !== 0) {
+      work = addNodeScore(work, r, h4, itemAt(l.scores, h4, '126:72') ?? 0, l.name)
     }
   }
   if (l.discovery === 'Always') {
@@ -244,8 +248,8 @@ export function applyToResource(given2: Work_, r: number, l: Spot, addScores: bo
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '130:33'), { exclusive: true }),
-        '130:33',
+        alter(itemAt(work.resources, r, '135:33'), { exclusive: true }),
+        '135:33',
       ),
     })
   }
@@ -253,14 +257,14 @@ export function applyToResource(given2: Work_, r: number, l: Spot, addScores: bo
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '131:3'), { discovery: merge(resource.discovery, raised) }),
-      '131:3',
+      alter(itemAt(work.resources, r, '136:3'), { discovery: merge(resource.discovery, raised) }),
+      '136:3',
     ),
   })
   return work
 }
 
-/** The precedence of discovery modes: the highest wins. (spec/policy/constraints/locations.mu:136) */
+/** The precedence of discovery modes: the highest wins. (spec/policy/constraints/locations.mu:141) */
 export function discoveryRank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
@@ -269,15 +273,15 @@ export function discoveryRank(d: Discovery): number {
 
 /**
  * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
- * (spec/policy/constraints/locations.mu:143)
+ * (spec/policy/constraints/locations.mu:148)
  */
 export function applyStickiness(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '145:20')
+    const resource = itemAt(work2.resources, r, '150:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '147:15')
-      if (work2.options.symmetric || itemAt(resource.scores, h, '148:36') !== null) {
+      const h = itemAt(resource.active, 0, '152:15')
+      if (work2.options.symmetric || itemAt(resource.scores, h, '153:36') !== null) {
         work2 = addNodeScore(work2, r, h, resource.stickiness, 'stickiness')
       }
     }

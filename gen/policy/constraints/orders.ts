@@ -11,6 +11,8 @@ import { scoreValue } from '../../policy/values.ts'
 /**
  * Turns ordering constraints into orderings with `OrderingFlag`s. This implements "Specifying the Order in which Resources
  * Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
+ *
+ * `next` stands for Pacemaker's "then". An ordering with no flags is not added.
  */
 
 const file = 'spec/policy/constraints/orders.mu'
@@ -28,7 +30,7 @@ const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
 const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/constraints/orders.mu:9 */
+/** spec/policy/constraints/orders.mu:11 */
 export function taskOf(name2: string): Task {
   if (name2 === 'start') return 'Start'
   if (name2 === 'stop') return 'Stop'
@@ -37,7 +39,7 @@ export function taskOf(name2: string): Task {
   return 'Monitor'
 }
 
-/** spec/policy/constraints/orders.mu:17 */
+/** spec/policy/constraints/orders.mu:19 */
 export function inverse(task: Task): Task {
   if (task === 'Start') return 'Stop'
   if (task === 'Stop') return 'Start'
@@ -45,37 +47,37 @@ export function inverse(task: Task): Task {
   return 'Promote'
 }
 
-/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:25) */
+/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:27) */
 export function unpackOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
   const minRunnable = cloneMinOf(given2, o)
-  const up = minRunnable === 0
+  const forward = minRunnable === 0
     ? orderTasks(given2, o.first, first2, o.next, next, forwardFlags(o))
     : orderAfterMinRunnable(
         given2,
         alter(taskKey('Enough'), { moment: o.name }),
         minRunnable,
         new List<End>(
-          itemAt(given2.resources, o.first, '35:42').members.items.map(
+          itemAt(given2.resources, o.first, '37:42').members.items.map(
             i => Any$({ kind: 'Any', resource: i, key: taskKey(first2) })
           ),
         ),
         Any$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
         forwardFlags(o),
       )
-  return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), inverseFlags(o))
+  return orderTasks(forward, o.next, inverse(next), o.first, inverse(first2), inverseFlags(o))
 }
 
 /**
- * Adds the ordering between two members of adjacent resource sets, and its inverse.
- * (spec/policy/constraints/orders.mu:43)
+ * Adds the ordering between two members of adjacent resource sets, and its inverse. At least one of the sets has require-all=false;
+ * other sets arrive as plain `Order`s. (spec/policy/constraints/orders.mu:46)
  */
 export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
   const o = among2.order
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
-  const up = orderSetMember(
+  const forward = orderSetMember(
     given2,
     among2.firstSet,
     among2.neighbours,
@@ -85,7 +87,7 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
     forwardFlags(o),
   )
   return orderSetMember(
-    up,
+    forward,
     among2.nextSet,
     among2.neighbours,
     o.next,
@@ -96,9 +98,10 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
 }
 
 /**
- * Adds one direction of an ordering between sets. `name` is the ID of a set with require-all=false, of which one member
- * suffices. That applies only to start and promote, not to stop and demote.
- * (spec/policy/constraints/orders.mu:69)
+ * Adds one direction of an ordering between sets. `name` is the ID of the set of `r` if that has require-all=false, so that one
+ * member suffices. That applies only to start and promote. Otherwise the pair is ordered only if it is `neighbours`: a sequential set
+ * takes part only with its member nearest to the other set, and any other set with all its members.
+ * (spec/policy/constraints/orders.mu:73)
  */
 export function orderSetMember(
   work: Work_,
@@ -128,12 +131,12 @@ export function orderSetMember(
   }
 }
 
-/** spec/policy/constraints/orders.mu:90 */
+/** spec/policy/constraints/orders.mu:94 */
 export function isStartOrPromote(task: Task): boolean {
   return task === 'Start' || task === 'Promote'
 }
 
-/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:93) */
+/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:97) */
 export function forwardFlags(o: Order): SortedSet<Bond> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
@@ -145,7 +148,7 @@ export function forwardFlags(o: Order): SortedSet<Bond> {
 
 /**
  * The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
- * (spec/policy/constraints/orders.mu:103)
+ * (spec/policy/constraints/orders.mu:107)
  */
 export function inverseFlags(o: Order): SortedSet<Bond> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
@@ -155,10 +158,10 @@ export function inverseFlags(o: Order): SortedSet<Bond> {
 
 /**
  * The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
- * (spec/policy/constraints/orders.mu:109)
+ * (spec/policy/constraints/orders.mu:113)
  */
 export function cloneMinOf(work: Work_, o: Order): number {
-  const resource = itemAt(work.resources, o.first, '110:18')
+  const resource = itemAt(work.resources, o.first, '114:18')
   if (resource.sort !== 'Clone') {
     return 0
   }
@@ -167,7 +170,7 @@ export function cloneMinOf(work: Work_, o: Order): number {
 
 /**
  * Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are.
- * (spec/policy/constraints/orders.mu:116)
+ * (spec/policy/constraints/orders.mu:120)
  */
 export function orderAfterMinRunnable(
   given2: Work_,
@@ -183,8 +186,8 @@ export function orderAfterMinRunnable(
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '126:22'), { pseudo: true, least: minRunnable }),
-      '126:3',
+      alter(itemAt(work.actions, a, '130:22'), { pseudo: true, least: minRunnable }),
+      '130:3',
     ),
   })
   for (const first2 of firsts.items) {

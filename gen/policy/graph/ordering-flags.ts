@@ -14,6 +14,10 @@ import { interleaved } from '../../policy/unpack/resources.ts'
 /**
  * Applies the `OrderingFlag`s of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
  * This gives ordering constraints their effect (`kind` and `symmetrical`), and implements the clone option `interleave`.
+ *
+ * `first` and `next` are Pacemaker's "first" and "then", and `flags` always belongs to `first`. `makeRequired`, `blockBy` and
+ * `makeUnmigratable` take the action to change, and then the action that is the reason. `OrderingFlag` in state.mu describes each
+ * flag.
  */
 
 const file = 'spec/policy/graph/ordering-flags.mu'
@@ -35,7 +39,7 @@ export const propagatingFlags: List<Bond> = List.of<Bond>(
 
 /**
  * Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see
- * graph/collective-flags.mu). (spec/policy/graph/ordering-flags.mu:26)
+ * graph/collective-flags.mu). (spec/policy/graph/ordering-flags.mu:30)
  */
 export function applyOrderingFlags(
   work: Work_,
@@ -46,9 +50,9 @@ export function applyOrderingFlags(
   nextFlags: Flags,
 ): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.actions, next, '34:14').host
+  const node = itemAt(work2.actions, next, '38:14').host
   if (has(orderFlags, 'ImpliesThere')) {
-    work2 = propagateFlag(work2, first2, next, itemAt(work2.actions, first2, '36:46').host, flags, 'Implies')
+    work2 = propagateFlag(work2, first2, next, itemAt(work2.actions, first2, '40:46').host, flags, 'Implies')
   }
   for (const orderFlag of propagatingFlags.items) {
     if (has(orderFlags, orderFlag)) {
@@ -61,7 +65,7 @@ export function applyOrderingFlags(
   if (has(orderFlags, 'Unsettled')) {
     work2 = propagateFlag(work2, first2, next, node, flags, 'Blocks')
   }
-  const a = itemAt(work2.actions, first2, '47:11')
+  const a = itemAt(work2.actions, first2, '51:11')
   if (has(orderFlags, 'ShowsNext') && a.runnable && !flags.optional) {
     work2 = keepInGraph(work2, next)
   }
@@ -74,30 +78,30 @@ export function applyOrderingFlags(
       a.resource,
       it =>
         it !== null
-          ? itemAt(work2.resources, it, '54:20').blocked && !itemAt(work2.resources, it, '54:54').managed
+          ? itemAt(work2.resources, it, '58:20').blocked && !itemAt(work2.resources, it, '58:54').managed
           : false,
     )
   work2 = unstoppable && meets(orderFlags, Bond$Implies$Implied$Restarts)
-    ? makeUnrunnable(work2, next, itemAt(work2.actions, next, '59:39').reason)
+    ? makeUnrunnable(work2, next, itemAt(work2.actions, next, '63:39').reason)
     : work2
   return work2
 }
 
-/** Puts an action in the graph even if it is optional. (spec/policy/graph/ordering-flags.mu:64) */
+/** Puts an action in the graph even if it is optional. (spec/policy/graph/ordering-flags.mu:68) */
 export function keepInGraph(work: Work_, a: number): Work_ {
   let work2: Work_ = work
-  if (itemAt(work2.actions, a, '65:6').shown) {
+  if (itemAt(work2.actions, a, '69:6').shown) {
     return work2
   }
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '66:3'), { shown: true }), '66:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '70:3'), { shown: true }), '70:3'),
   })
   return work2
 }
 
 /**
  * Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
- * (spec/policy/graph/ordering-flags.mu:70)
+ * (spec/policy/graph/ordering-flags.mu:74)
  */
 export function propagateFlag(
   given2: Work_,
@@ -110,10 +114,10 @@ export function propagateFlag(
   return nested(
     () => {
       const concerned: number | null = (orderFlag === 'Implied'
-        ? itemAt(given2.actions, first2, '78:57').resource
-        : itemAt(given2.actions, next, '78:92').resource) as number | null
+        ? itemAt(given2.actions, first2, '82:57').resource
+        : itemAt(given2.actions, next, '82:92').resource) as number | null
       if (concerned === null) return applyToNodeAction(given2, first2, next, flags, orderFlag)
-      const it = itemAt(given2.resources, concerned, '81:22').sort
+      const it = itemAt(given2.resources, concerned, '85:22').sort
       if (it === 'Primitive') return applyFlag(given2, first2, next, flags, orderFlag)
       if (it === 'Group') return propagateToMembers(
         applyFlag(given2, first2, next, flags, orderFlag),
@@ -125,11 +129,14 @@ export function propagateFlag(
       )
       return propagateToInstances(given2, first2, next, node, flags, orderFlag)
     },
-    '70:1',
+    '74:1',
   )
 }
 
-/** Applies one flag to an action that belongs to no resource. (spec/policy/graph/ordering-flags.mu:90) */
+/**
+ * Applies one flag if the action that it would change belongs to no resource. For `ThenImpliesFirst`, a required `first` becomes
+ * unrunnable. (spec/policy/graph/ordering-flags.mu:95)
+ */
 export function applyToNodeAction(given2: Work_, first2: number, next: number, flags: Flags, orderFlag: Bond): Work_ {
   if (orderFlag === 'Implies' && !flags.optional) {
     return makeRequired(given2, next, next)
@@ -140,14 +147,14 @@ export function applyToNodeAction(given2: Work_, first2: number, next: number, f
   return orderFlag === 'Implied' && !flags.optional ? blockBy(given2, first2, next) : given2
 }
 
-/** The members or instances of the resource of `next`. (spec/policy/graph/ordering-flags.mu:105) */
+/** The members or instances of the resource of `next`. (spec/policy/graph/ordering-flags.mu:110) */
 export function membersAfter(work: Work_, next: number): List<number> {
-  const r = itemAt(work.actions, next, '105:69').resource
+  const r = itemAt(work.actions, next, '110:69').resource
   if (r !== null) return instancesIn(work, r)
   return List.of<number>()
 }
 
-/** spec/policy/graph/ordering-flags.mu:110 */
+/** spec/policy/graph/ordering-flags.mu:115 */
 export function propagateToMembers(
   work: Work_,
   first2: number,
@@ -160,18 +167,18 @@ export function propagateToMembers(
     () => {
       let work2: Work_ = work
       for (const m of membersAfter(work2, next).items) {
-        const a = latestAction(work2, m, itemAt(work2.actions, next, '119:30').task, node)
+        const a = latestAction(work2, m, itemAt(work2.actions, next, '124:30').task, node)
         if (a !== null) {
           work2 = propagateFlag(work2, first2, a, node, flags, orderFlag)
         } else {}
       }
       return work2
     },
-    '110:1',
+    '115:1',
   )
 }
 
-/** spec/policy/graph/ordering-flags.mu:125 */
+/** spec/policy/graph/ordering-flags.mu:130 */
 export function propagateToInstances(
   given2: Work_,
   first2: number,
@@ -182,7 +189,7 @@ export function propagateToInstances(
 ): Work_ {
   return nested(
     () => {
-      if (itemAt(given2.actions, next, '133:6').resource === null) {
+      if (itemAt(given2.actions, next, '138:6').resource === null) {
         return given2
       }
       if (interleaves(given2, first2, next)) {
@@ -190,7 +197,7 @@ export function propagateToInstances(
       }
       let work: Work_ = applyFlag(given2, first2, next, flags, orderFlag)
       for (const i of membersAfter(work, next).items) {
-        const a = latestAction(work, i, itemAt(work.actions, next, '139:30').task, node)
+        const a = latestAction(work, i, itemAt(work.actions, next, '144:30').task, node)
         if (a !== null) {
           const effective = effectiveFlags(work, a, node)
           work = effective.flags.runnable
@@ -200,32 +207,33 @@ export function propagateToInstances(
       }
       return work
     },
-    '125:1',
+    '130:1',
   )
 }
 
 /**
  * Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
- * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/graph/ordering-flags.mu:151)
+ * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/graph/ordering-flags.mu:156)
  */
 export function interleaves(work: Work_, first2: number, next: number): boolean {
-  const r = itemAt(work.actions, first2, '152:11').resource ?? -1
-  const s = itemAt(work.actions, next, '153:11').resource ?? -1
+  const r = itemAt(work.actions, first2, '157:11').resource ?? -1
+  const s = itemAt(work.actions, next, '158:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || !hasInstances(work, r) || !hasInstances(work, s)) {
     return false
   }
-  const task = itemAt(work.actions, next, '157:14').task
+  const task = itemAt(work.actions, next, '162:14').task
   return interleaved(work, task === 'Stop' || task === 'Demote' ? r : s)
 }
 
-/** Whether a resource has instances. (spec/policy/graph/ordering-flags.mu:162) */
+/** Whether a resource has instances. (spec/policy/graph/ordering-flags.mu:167) */
 export function hasInstances(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '163:3').sort === 'Clone' || itemAt(work.resources, r, '163:41').sort === 'Bundle'
+  return itemAt(work.resources, r, '168:3').sort === 'Clone' || itemAt(work.resources, r, '168:41').sort === 'Bundle'
 }
 
 /**
- * Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
- * (spec/policy/graph/ordering-flags.mu:166)
+ * Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node. After a stop
+ * or demote, instances are paired by their current nodes (`useCurrent`), and otherwise by their assigned nodes.
+ * (spec/policy/graph/ordering-flags.mu:172)
  */
 export function applyInterleaved(
   work: Work_,
@@ -237,12 +245,12 @@ export function applyInterleaved(
   return nested(
     () => {
       let work2: Work_ = work
-      const r = itemAt(work2.actions, first2, '167:11').resource ?? 0
-      const action = itemAt(work2.actions, first2, '168:16')
+      const r = itemAt(work2.actions, first2, '173:11').resource ?? 0
+      const action = itemAt(work2.actions, first2, '174:16')
       const useCurrent = action.task === 'Stopped' || action.task === 'Demoted'
       const task = ownTask(
         work2,
-        itemAt(itemAt(work2.resources, r, '170:28').members, 0, '170:28'),
+        itemAt(itemAt(work2.resources, r, '176:28').members, 0, '176:28'),
         action.key.about ?? action.task,
       )
       for (const i of membersAfter(work2, next).items) {
@@ -254,9 +262,9 @@ export function applyInterleaved(
             instanceAction(
               work2,
               i,
-              itemAt(work2.actions, next, '176:33').task,
+              itemAt(work2.actions, next, '182:33').task,
               node,
-              isRoleTask(itemAt(work2.actions, next, '176:75').task),
+              isRoleTask(itemAt(work2.actions, next, '182:75').task),
             ),
             node,
             orderFlag,
@@ -269,13 +277,13 @@ export function applyInterleaved(
       }
       return work2
     },
-    '166:1',
+    '172:1',
   )
 }
 
 /**
  * The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
- * in it. (spec/policy/graph/ordering-flags.mu:191)
+ * in it. (spec/policy/graph/ordering-flags.mu:197)
  */
 export function instanceAction(
   work: Work_,
@@ -284,7 +292,7 @@ export function instanceAction(
   node: number | null,
   inside: boolean,
 ): number | null {
-  const i = itemAt(work.resources, r, '197:17').inside
+  const i = itemAt(work.resources, r, '203:17').inside
   if (i !== null) {
     if (inside) {
       return latestAction(work, i, task, null)
@@ -295,12 +303,12 @@ export function instanceAction(
   }
 }
 
-/** spec/policy/graph/ordering-flags.mu:202 */
+/** spec/policy/graph/ordering-flags.mu:208 */
 export function isRoleTask(task: Task): boolean {
   return task === 'Promote' || task === 'Promoted' || task === 'Demote' || task === 'Demoted'
 }
 
-/** spec/policy/graph/ordering-flags.mu:204 */
+/** spec/policy/graph/ordering-flags.mu:210 */
 export function orderPairIfPresent(
   given2: Work_,
   first2: number | null,
@@ -314,13 +322,13 @@ export function orderPairIfPresent(
       return given2
       return given2
     },
-    '204:1',
+    '210:1',
   )
 }
 
 /**
  * Orders the actions of two interleaved instances, and applies the flag to them.
- * (spec/policy/graph/ordering-flags.mu:219)
+ * (spec/policy/graph/ordering-flags.mu:225)
  */
 export function orderPair(given2: Work_, a: number, b: number, node: number | null, orderFlag: Bond): Work_ {
   return nested(
@@ -333,16 +341,16 @@ export function orderPair(given2: Work_, a: number, b: number, node: number | nu
       const effective = effectiveFlags(work, a, node)
       return propagateFlag(effective.work, a, b, node, effective.flags, orderFlag)
     },
-    '219:1',
+    '225:1',
   )
 }
 
 /**
  * Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
- * (spec/policy/graph/ordering-flags.mu:228)
+ * (spec/policy/graph/ordering-flags.mu:234)
  */
 export function stopUnpairedInstance(given2: Work_, i: number, next: number): Work_ {
-  const before2 = itemAt(given2.resources, i, '229:16').place
+  const before2 = itemAt(given2.resources, i, '235:16').place
   let work: Work_ = assignTo(given2, i, null, true, true)
   if (before2 !== null) {
     work = alter(work, {
@@ -352,10 +360,10 @@ export function stopUnpairedInstance(given2: Work_, i: number, next: number): Wo
   return work
 }
 
-/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/graph/ordering-flags.mu:238) */
+/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/graph/ordering-flags.mu:244) */
 export function applyFlag(given2: Work_, first2: number, next: number, flags: Flags, flag: Bond): Work_ {
-  const a = itemAt(given2.actions, first2, '239:11')
-  const b = itemAt(given2.actions, next, '240:11')
+  const a = itemAt(given2.actions, first2, '245:11')
+  const b = itemAt(given2.actions, next, '246:11')
   if (flag === 'Implies') return b.optional && !flags.optional && !a.migratable
     ? makeRequired(given2, next, first2)
     : given2
@@ -373,21 +381,24 @@ export function applyFlag(given2: Work_, first2: number, next: number, flags: Fl
   return given2
 }
 
-/** spec/policy/graph/ordering-flags.mu:259 */
+/** spec/policy/graph/ordering-flags.mu:265 */
 export function roleAt(work: Work_, a: number): number {
-  const r = itemAt(work.actions, a, '259:54').resource
-  if (r !== null) return itemAt(work.resources, r, '260:14').role
+  const r = itemAt(work.actions, a, '265:54').resource
+  if (r !== null) return itemAt(work.resources, r, '266:14').role
   return unknown_
 }
 
-/** Makes `first` unmigratable if `next` is. (spec/policy/graph/ordering-flags.mu:265) */
+/** Makes `first` unmigratable if `next` is unmigratable. (spec/policy/graph/ordering-flags.mu:271) */
 export function propagateUnmigratable(work: Work_, first2: number, next: number): Work_ {
-  return itemAt(work.actions, next, '266:6').migratable ? work : makeUnmigratable(work, first2, next)
+  return itemAt(work.actions, next, '272:6').migratable ? work : makeUnmigratable(work, first2, next)
 }
 
-/** spec/policy/graph/ordering-flags.mu:268 */
+/**
+ * Applies `ThenImpliesFirst` if `next` is required. `first` becomes required only if its effective flags already say so, and
+ * unmigratable if `next` is unmigratable. (spec/policy/graph/ordering-flags.mu:276)
+ */
 export function applyThenImpliesFirst(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
-  const b = itemAt(given2.actions, next, '269:11')
+  const b = itemAt(given2.actions, next, '277:11')
   if (b.optional) {
     return given2
   }
@@ -395,21 +406,21 @@ export function applyThenImpliesFirst(given2: Work_, first2: number, next: numbe
   return flags.migratable ? propagateUnmigratable(work, first2, next) : work
 }
 
-/** spec/policy/graph/ordering-flags.mu:275 */
+/** spec/policy/graph/ordering-flags.mu:283 */
 export function applyUnmigratableThenBlocks(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '276:11')
+  const b = itemAt(given2.actions, next, '284:11')
   const work = b.migratable && b.runnable ? given2 : blockBy(given2, first2, next)
   return b.optional ? work : makeRequired(work, first2, next)
 }
 
-/** Turns a pseudo-action into a real action. (spec/policy/graph/ordering-flags.mu:282) */
+/** Turns a pseudo-action into a real action. (spec/policy/graph/ordering-flags.mu:290) */
 export function clearPseudo(work: Work_, a: number): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.actions, a, '283:10').pseudo) {
+  if (!itemAt(work2.actions, a, '291:10').pseudo) {
     return work2
   }
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '284:3'), { pseudo: false }), '284:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '292:3'), { pseudo: false }), '292:3'),
   })
   work2 = alter(work2, { moved: append(work2.moved, a) })
   return work2
@@ -418,32 +429,32 @@ export function clearPseudo(work: Work_, a: number): Work_ {
 /**
  * Applies `IntermediateStop`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the
  * same managed resource. A required stop that is unrunnable blocks `next`.
- * (spec/policy/graph/ordering-flags.mu:290)
+ * (spec/policy/graph/ordering-flags.mu:298)
  */
 export function applyIntermediateStop(work: Work_, first2: number, next: number): Work_ {
   let work2: Work_ = work
-  const b = itemAt(work2.actions, next, '291:11')
-  const same2 = itemAt(work2.actions, first2, '292:14').resource === b.resource
-  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '294:16').managed : false)
+  const b = itemAt(work2.actions, next, '299:11')
+  const same2 = itemAt(work2.actions, first2, '300:14').resource === b.resource
+  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '302:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
     return work2
   }
-  if (itemAt(work2.actions, first2, '298:6').runnable || !b.optional) {
+  if (itemAt(work2.actions, first2, '306:6').runnable || !b.optional) {
     work2 = makeRequired(work2, first2, next)
   }
   work2 = propagateUnmigratable(work2, first2, next)
-  const a = itemAt(work2.actions, first2, '300:11')
+  const a = itemAt(work2.actions, first2, '308:11')
   work2 = !a.optional && !a.runnable ? blockBy(work2, next, first2) : work2
   return work2
 }
 
 /**
  * Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
- * stopped, or started on that node, as `next` would leave it. (spec/policy/graph/ordering-flags.mu:306)
+ * stopped, or started on that node, as `next` would leave it. (spec/policy/graph/ordering-flags.mu:314)
  */
 export function applyAsymmetric(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '307:11')
-  if (itemAt(given2.actions, first2, '308:6').runnable) {
+  const b = itemAt(given2.actions, next, '315:11')
+  if (itemAt(given2.actions, first2, '316:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -455,12 +466,12 @@ export function applyAsymmetric(given2: Work_, first2: number, next: number): Wo
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '315:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '323:73').active, oneOf(b.host)),
     )
   return done2 ? given2 : blockBy(makeRequired(given2, next, first2), next, first2)
 }
 
-/** spec/policy/graph/ordering-flags.mu:320 */
+/** The list that has only this node, or None if there is no node. (spec/policy/graph/ordering-flags.mu:329) */
 export function oneOf(node: number | null): List<number> | null {
   if (node !== null) return List.of<number>(node)
   return null

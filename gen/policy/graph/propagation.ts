@@ -37,14 +37,17 @@ import {
  * Propagates action flags along the ordering relations (`ActionRelation`s) to a fixed point. This is Pacemaker's update of actions
  * for orderings, by which a mandatory ordering restarts or blocks its dependents. graph/ordering-flags.mu has the rule for each
  * flag.
+ *
+ * A collective is a group, clone or bundle. The effective flags of its pseudo-actions are computed from the actions of its members
+ * (graph/collective-flags.mu), and may differ from the flags stored in the pseudo-action.
  */
 
 const file = 'spec/policy/graph/propagation.mu'
 const { int, itemAt, replaceAt, round } = partialOps(file)
 
 /**
- * `stable` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isStable` last held.
- * (spec/policy/graph/propagation.mu:46)
+ * `stable` is a cache. For an optional pseudo-action of a clone, it holds a snapshot of all actions from when `isStable` last held.
+ * That result remains valid while the actions equal the snapshot. (spec/policy/graph/propagation.mu:51)
  */
 export type Swept = Rec & { readonly work: Work_; readonly calm: SortedMap<number, List<Action>> }
 
@@ -74,7 +77,7 @@ export const fromInstanceFlags: SortedSet<Bond> = Bond$After$ShowsNext
 
 /**
  * Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
- * (spec/policy/graph/propagation.mu:13)
+ * (spec/policy/graph/propagation.mu:16)
  */
 export function propagateActionFlags(work: Work_): Work_ {
   let work2: Work_ = work
@@ -88,11 +91,11 @@ export function propagateActionFlags(work: Work_): Work_ {
   let stable: SortedMap<number, List<Action>> = emptyMap<number, List<Action>>()
   const limit = 10000 + 100 * (size(work2.actions) + size(work2.ties))
   for (let turn = 0; left > 0; turn++) {
-    round(turn, limit, '21:3')
-    left = int(left - 1, '22:13')
-    const a2 = itemAt(stack, left, '23:13')
-    if (itemAt(waiting, a2, '24:8') && size(itemAt(work2.before, a2, '24:23')) !== 0) {
-      waiting = replaceAt(waiting, a2, false, '25:7')
+    round(turn, limit, '25:3')
+    left = int(left - 1, '26:13')
+    const a2 = itemAt(stack, left, '27:13')
+    if (itemAt(waiting, a2, '28:8') && size(itemAt(work2.before, a2, '28:23')) !== 0) {
+      waiting = replaceAt(waiting, a2, false, '29:7')
       const updated = applyPredecessors(work2, a2, stable)
       work2 = updated.work
       stable = updated.calm
@@ -101,17 +104,17 @@ export function propagateActionFlags(work: Work_): Work_ {
         : concat(List.of<number>(a2), reverse(work2.moved))).items) {
         for (const c of append(
           reverse(
-            new List<number>(itemAt(work2.after, b, '30:66').items.map(t => itemAt(work2.ties, t, '30:34').next)),
+            new List<number>(itemAt(work2.after, b, '34:66').items.map(t => itemAt(work2.ties, t, '34:34').next)),
           ),
           b,
         ).items) {
-          waiting = replaceAt(waiting, c, true, '31:11')
+          waiting = replaceAt(waiting, c, true, '35:11')
           if (left < size(stack)) {
-            stack = replaceAt(stack, left, c, '32:35')
+            stack = replaceAt(stack, left, c, '36:35')
           } else {
             stack = append(stack, c)
           }
-          left = int(left + 1, '33:19')
+          left = int(left + 1, '37:19')
         }
       }
       work2 = alter(work2, { moved: List.of<number>() })
@@ -120,7 +123,7 @@ export function propagateActionFlags(work: Work_): Work_ {
   return work2
 }
 
-/** spec/policy/graph/propagation.mu:43 */
+/** spec/policy/graph/propagation.mu:47 */
 export function updateAction(given2: Work_, next: number): Work_ {
   return applyPredecessors(given2, next, emptyMap<number, List<Action>>()).work
 }
@@ -128,22 +131,22 @@ export function updateAction(given2: Work_, next: number): Work_ {
 /**
  * Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
  * flags for each would take quadratic time, so that is skipped while `isStable` holds.
- * (spec/policy/graph/propagation.mu:50)
+ * (spec/policy/graph/propagation.mu:55)
  */
 export function applyPredecessors(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
-  if (itemAt(given2.actions, next, '51:6').least > 0) {
+  if (itemAt(given2.actions, next, '56:6').least > 0) {
     return Swept$({ work: updateMinRunnable(given2, next), calm: known })
   }
   let work: Work_ = given2
   let stable: SortedMap<number, List<Action>> = known
-  for (const t of reverse(itemAt(work.before, next, '56:20')).items) {
-    const relation = itemAt(work.ties, t, '57:20')
+  for (const t of reverse(itemAt(work.before, next, '61:20')).items) {
+    const relation = itemAt(work.ties, t, '62:20')
     const pseudoAction = clonePseudoActionOf(work, t) ?? -1
     const cached = pseudoAction >= 0 &&
-      itemAt(work.actions, pseudoAction, '60:29').optional &&
+      itemAt(work.actions, pseudoAction, '65:29').optional &&
       same(get(stable, pseudoAction), work.actions)
     if (cached || pseudoAction >= 0 && isStable(work, pseudoAction)) {
-      if (!cached && itemAt(work.actions, pseudoAction, '62:25').optional) {
+      if (!cached && itemAt(work.actions, pseudoAction, '67:25').optional) {
         stable = put(stable, pseudoAction, work.actions)
       }
       work = applyOrderingFlags(
@@ -163,84 +166,87 @@ export function applyPredecessors(given2: Work_, next: number, known: SortedMap<
 
 /**
  * If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `toInstanceFlags` or
- * `fromInstanceFlags` flags, returns the pseudo-action. (spec/policy/graph/propagation.mu:85)
+ * `fromInstanceFlags` flags, returns the pseudo-action. (spec/policy/graph/propagation.mu:90)
  */
 export function clonePseudoActionOf(work: Work_, t: number): number | null {
-  const relation = itemAt(work.ties, t, '86:18')
+  const relation = itemAt(work.ties, t, '91:18')
   if (has(relation.bonds, 'ShowsFirst') &&
     subset(relation.bonds, toInstanceFlags) &&
     isOfInstance(work, relation.next, relation.first)) {
     return relation.first
   }
-  const closes = has(relation.bonds, 'ShowsNext') &&
+  const fromInstance = has(relation.bonds, 'ShowsNext') &&
     subset(relation.bonds, fromInstanceFlags) &&
     isOfInstance(work, relation.first, relation.next)
-  return closes ? relation.next : null
+  return fromInstance ? relation.next : null
 }
 
-/** spec/policy/graph/propagation.mu:99 */
+/** spec/policy/graph/propagation.mu:104 */
 export function isOfInstance(work: Work_, a: number, pseudoAction: number): boolean {
-  const r = itemAt(work.actions, a, '100:11').resource ?? -1
-  const clone = itemAt(work.actions, pseudoAction, '101:15').resource ?? -1
+  const r = itemAt(work.actions, a, '105:11').resource ?? -1
+  const clone = itemAt(work.actions, pseudoAction, '106:15').resource ?? -1
   return r >= 0 &&
     clone >= 0 &&
-    itemAt(work.resources, r, '105:11').sort === 'Primitive' &&
-    itemAt(work.resources, r, '106:11').parent === clone &&
-    itemAt(work.resources, clone, '107:11').sort === 'Clone'
+    itemAt(work.resources, r, '110:11').sort === 'Primitive' &&
+    itemAt(work.resources, r, '111:11').parent === clone &&
+    itemAt(work.resources, clone, '112:11').sort === 'Clone'
 }
 
 /**
  * Whether `flagsForOrdering` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any
- * node. (spec/policy/graph/propagation.mu:112)
+ * node. (spec/policy/graph/propagation.mu:117)
  */
 export function isStable(work: Work_, pseudoAction: number): boolean {
-  const action = itemAt(work.actions, pseudoAction, '113:16')
-  const members = itemAt(work.resources, action.resource ?? 0, '114:17').members
+  const action = itemAt(work.actions, pseudoAction, '118:16')
+  const members = itemAt(work.resources, action.resource ?? 0, '119:17').members
   const task = taskCompletedBy(action.key.about ?? action.task)
   const becomesRequired = action.optional &&
     members.items.some(
-      i => itemAt(work.acts, i, '119:21').items.some(
-        b => itemAt(work.actions, b, '119:46').task === task && !itemAt(work.actions, b, '119:83').optional
+      i => itemAt(work.acts, i, '124:21').items.some(
+        b => itemAt(work.actions, b, '124:46').task === task && !itemAt(work.actions, b, '124:83').optional
       )
     )
   return !becomesRequired && members.items.some(i2 => canDo(work, i2, task))
 }
 
-/** spec/policy/graph/propagation.mu:123 */
+/**
+ * Whether the newest action of `r` with this task exists and is runnable.
+ * (spec/policy/graph/propagation.mu:129)
+ */
 export function canDo(work: Work_, r: number, task: Task): boolean {
   const a = latestAction(work, r, task, null)
-  if (a !== null) return itemAt(work.actions, a, '124:14').runnable
+  if (a !== null) return itemAt(work.actions, a, '130:14').runnable
   return false
 }
 
 /**
- * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `least` predecessors are.
- * (spec/policy/graph/propagation.mu:129)
+ * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `minRunnable` predecessors are.
+ * (spec/policy/graph/propagation.mu:135)
  */
 export function updateMinRunnable(given2: Work_, next: number): Work_ {
   let work: Work_ = given2
   let ready: number = 0
-  for (const t of itemAt(given2.before, next, '132:12').items) {
-    const first2 = itemAt(work.ties, t, '133:17').first
+  for (const t of itemAt(given2.before, next, '138:12').items) {
+    const first2 = itemAt(work.ties, t, '139:17').first
     const seen = flagsForOrdering(work, first2, null)
     work = seen.work
-    if (seen.flags.runnable && has(itemAt(work.ties, t, '136:47').bonds, 'Counts')) {
-      ready = int(ready + 1, '136:82')
+    if (seen.flags.runnable && has(itemAt(work.ties, t, '142:47').bonds, 'Counts')) {
+      ready = int(ready + 1, '142:82')
     }
-    if (itemAt(work.actions, first2, '137:8').runnable && !seen.flags.optional) {
+    if (itemAt(work.actions, first2, '143:8').runnable && !seen.flags.optional) {
       work = alter(work, {
-        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '138:7'), { shown: true }), '138:7'),
+        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '144:7'), { shown: true }), '144:7'),
       })
     }
   }
-  const possible = ready >= itemAt(work.actions, next, '141:27').least
-  if (possible !== itemAt(work.actions, next, '142:18').runnable) {
+  const possible = ready >= itemAt(work.actions, next, '147:27').least
+  if (possible !== itemAt(work.actions, next, '148:18').runnable) {
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         next,
-        alter(itemAt(work.actions, next, '143:5'), { runnable: possible }),
-        '143:5',
+        alter(itemAt(work.actions, next, '149:5'), { runnable: possible }),
+        '149:5',
       ),
     })
     work = alter(work, { moved: append(work.moved, next) })
@@ -250,13 +256,13 @@ export function updateMinRunnable(given2: Work_, next: number): Work_ {
 
 /**
  * The node of an action. A group's start counts as being on the group's assigned node.
- * (spec/policy/graph/propagation.mu:150)
+ * (spec/policy/graph/propagation.mu:156)
  */
 export function actionNode(work: Work_, a: number): number | null {
-  const action = itemAt(work.actions, a, '151:16')
+  const action = itemAt(work.actions, a, '157:16')
   const r = action.resource
   if (r !== null) {
-    if (itemAt(work.resources, r, '153:19').sort === 'Group' && action.task === 'Start') {
+    if (itemAt(work.resources, r, '159:19').sort === 'Group' && action.task === 'Start') {
       return assignedNodeOf(work, r)
     }
   }
@@ -267,35 +273,35 @@ export function actionNode(work: Work_, a: number): number | null {
 
 /**
  * Applies one relation. It is disabled if it does not apply, and replaced if `effectiveFirst` gives a different first action.
- * (spec/policy/graph/propagation.mu:159)
+ * (spec/policy/graph/propagation.mu:165)
  */
 export function applyRelation(work: Work_, t: number): Work_ {
   let work2: Work_ = work
-  const relation = itemAt(work2.ties, t, '160:18')
+  const relation = itemAt(work2.ties, t, '166:18')
   if (size(relation.bonds) === 0 ||
-    itemAt(work2.actions, relation.first, '162:30').task === 'Monitor' && same(relation.bonds, Bond$After)) {
+    itemAt(work2.actions, relation.first, '168:30').task === 'Monitor' && same(relation.bonds, Bond$After)) {
     return work2
   }
   const firstNode = actionNode(work2, relation.first)
   const nextNode = actionNode(work2, relation.next)
   if (has(relation.bonds, 'SameNode') && firstNode !== null && nextNode !== null && firstNode !== nextNode) {
     work2 = alter(work2, {
-      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '168:5'), { bonds: emptySet<Bond>() }), '168:5'),
-    })
-    return work2
-  }
-  if (has(relation.bonds, 'Unsettled') &&
-    !itemAt(work2.actions, relation.first, '172:13').runnable &&
-    isResourceActive(work2, relation.first)) {
-    work2 = alter(work2, {
       ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '174:5'), { bonds: emptySet<Bond>() }), '174:5'),
     })
     return work2
   }
-  if (has(relation.bonds, 'Cancels') && !itemAt(work2.actions, relation.next, '177:49').optional) {
+  if (has(relation.bonds, 'Unsettled') &&
+    !itemAt(work2.actions, relation.first, '178:13').runnable &&
+    isResourceActive(work2, relation.first)) {
+    work2 = alter(work2, {
+      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '180:5'), { bonds: emptySet<Bond>() }), '180:5'),
+    })
+    return work2
+  }
+  if (has(relation.bonds, 'Cancels') && !itemAt(work2.actions, relation.next, '183:49').optional) {
     const key = relation.first
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '178:5'), { optional: true }), '178:5'),
+      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '184:5'), { optional: true }), '184:5'),
     })
   }
   const first2 = effectiveFirst(work2, relation.first, relation.next)
@@ -304,7 +310,7 @@ export function applyRelation(work: Work_, t: number): Work_ {
     work2 = relate(work2, first2, relation.next, relation.bonds)
     if (size(work2.ties) > count) {
       work2 = alter(work2, {
-        ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '185:7'), { bonds: emptySet<Bond>() }), '185:7'),
+        ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '191:7'), { bonds: emptySet<Bond>() }), '191:7'),
       })
       work2 = alter(work2, { moved: append(work2.moved, relation.next) })
     }
@@ -327,32 +333,35 @@ export function applyRelation(work: Work_, t: number): Work_ {
   return work2
 }
 
-/** spec/policy/graph/propagation.mu:206 */
+/**
+ * Whether an action belongs to a primitive or to no resource, so that its effective flags are its stored flags.
+ * (spec/policy/graph/propagation.mu:213)
+ */
 export function isPrimitive(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '206:60').resource
-  if (r !== null) return itemAt(work.resources, r, '207:14').sort === 'Primitive'
+  const r = itemAt(work.actions, a, '213:60').resource
+  if (r !== null) return itemAt(work.resources, r, '214:14').sort === 'Primitive'
   return true
 }
 
-/** spec/policy/graph/propagation.mu:211 */
+/** spec/policy/graph/propagation.mu:218 */
 export function isResourceActive(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '211:65').resource
-  if (r !== null) return size(itemAt(work.resources, r, '212:14').active) !== 0
+  const r = itemAt(work.actions, a, '218:65').resource
+  if (r !== null) return size(itemAt(work.resources, r, '219:14').active) !== 0
   return false
 }
 
 /**
  * The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
- * of start), or for the confirmed post notification if there is one. (spec/policy/graph/propagation.mu:218)
+ * of start), or for the confirmed post notification if there is one. (spec/policy/graph/propagation.mu:225)
  */
 export function effectiveFirst(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '219:16')
+  const action = itemAt(work.actions, first2, '226:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '221:11').resource ?? -1
+  const s = itemAt(work.actions, next, '228:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || hasAncestor(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '223:18')
+  const resource = itemAt(work.resources, r, '230:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }

@@ -12,12 +12,14 @@ import { type Value, durationValue, emptyContext, merged, textValue } from '../.
 /**
  * Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
  * and failure-timeout.
+ *
+ * `r` is the index of a resource, and `h` that of a node.
  */
 
 const file = 'spec/policy/unpack/failures.mu'
 const { div, int, itemAt, max, sum } = partialOps(file)
 
-/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:109) */
+/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:113) */
 export type Count = Rec & { readonly count: number; readonly last: number }
 
 export const CountShape: RecordShape = {
@@ -32,7 +34,7 @@ const Count$ = maker<Count>('count', 'last')
 /**
  * Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
  * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
- * (spec/policy/unpack/failures.mu:11)
+ * (spec/policy/unpack/failures.mu:13)
  */
 export function severity(onFail: string): number {
   if (onFail === 'ignore') return 0
@@ -49,11 +51,11 @@ export function severity(onFail: string): number {
 
 /**
  * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
- * (spec/policy/unpack/failures.mu:25)
+ * (spec/policy/unpack/failures.mu:27)
  */
 export function operationOptions(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
-  const resource = itemAt(work.resources, r, '26:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '27:15')
+  const resource = itemAt(work.resources, r, '28:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '29:15')
   const context = alter(emptyContext, {
     class: entry.class,
     provider: entry.provider,
@@ -70,15 +72,15 @@ export function operationOptions(work: Work_, r: number, task: string, interval:
 
 /**
  * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
- * (spec/policy/unpack/failures.mu:43)
+ * (spec/policy/unpack/failures.mu:45)
  */
 export function onFailOf(work: Work_, r: number, task: string, interval: number): string {
   const configured = textValue(operationOptions(work, r, task, interval), 'on-fail', '')
   const fencing = work.options.fencing
   const inherited: string = task === 'demote'
-    ? promotedMonitorOnFail(itemAt(work.resources, r, '46:66').operations)
+    ? promotedMonitorOnFail(itemAt(work.resources, r, '48:66').operations)
     : ''
-  const forced = losesConnection(work, r, task, interval) && !itemAt(work.resources, r, '47:65').managed
+  const forced = losesConnection(work, r, task, interval) && !itemAt(work.resources, r, '50:65').managed
   const fallback = defaultOnFail(work, r, task, interval)
   if (fallback !== '' && (configured === '' && inherited === '' || configured === 'restart-container' || forced)) {
     return fallback
@@ -97,7 +99,7 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
   }
   const wanted: string = configured === '' ? inherited : configured
   const demotes = task === 'promote' ||
-    itemAt(work.resources, r, '63:22').operations.items.some(
+    itemAt(work.resources, r, '66:22').operations.items.some(
       o => o.name === task && o.interval === interval && o.role === promoted && interval > 0
     )
   if (wanted === 'block') return 'block'
@@ -113,29 +115,29 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
 
 /**
  * The default on-fail for a resource in a container or a remote connection, or "" for other resources.
- * (spec/policy/unpack/failures.mu:79)
+ * (spec/policy/unpack/failures.mu:82)
  */
 export function defaultOnFail(work: Work_, r: number, task: string, interval: number): string {
-  return itemAt(work.resources, r, '80:6').container !== null
+  return itemAt(work.resources, r, '83:6').container !== null
     ? 'container'
-    : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '82:11').managed ? 'reset' : 'stop'
+    : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '85:11').managed ? 'reset' : 'stop'
 }
 
 /**
  * Whether the failure of this operation means that the connection to a remote node is lost.
- * (spec/policy/unpack/failures.mu:86)
+ * (spec/policy/unpack/failures.mu:89)
  */
 export function losesConnection(work: Work_, r: number, task: string, interval: number): boolean {
-  const h = itemAt(work.resources, r, '86:91').connects
-  if (h !== null) return itemAt(work.hosts, h, '87:14').reach === 'Remote' &&
+  const h = itemAt(work.resources, r, '89:91').connects
+  if (h !== null) return itemAt(work.hosts, h, '90:14').reach === 'Remote' &&
     task !== 'start' &&
     (task !== 'monitor' || interval > 0)
   return false
 }
 
 /**
- * The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
- * (spec/policy/unpack/failures.mu:92)
+ * The on-fail that a demote inherits from the recurring monitors for the promoted role: the last value that is set and is not demote.
+ * It is "" if there is none. (spec/policy/unpack/failures.mu:96)
  */
 export function promotedMonitorOnFail(operations: List<Operation>): string {
   const policies = new List<string>(
@@ -149,19 +151,19 @@ export function promotedMonitorOnFail(operations: List<Operation>): string {
   return last(policies) ?? ''
 }
 
-/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:105) */
+/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:109) */
 export function roleAfter(task: string, onFail: string): number {
   return onFail === 'stop' ? stopped : task === 'promote' ? unpromoted : started
 }
 
 /**
  * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
- * (spec/policy/unpack/failures.mu:112)
+ * (spec/policy/unpack/failures.mu:116)
  */
 export function failCountOn(work: Work_, r: number, h: number): Count {
-  const resource = itemAt(work.resources, r, '113:18')
+  const resource = itemAt(work.resources, r, '117:18')
   const matching = new List<Failures>(
-    itemAt(work.cib.nodes, h, '116:14').failures.items.filter(
+    itemAt(work.cib.nodes, h, '120:14').failures.items.filter(
       f => f.name === resource.name && (!resource.unique || f.number === resource.number)
     ),
   )
@@ -171,51 +173,51 @@ export function failCountOn(work: Work_, r: number, h: number): Count {
   }
   return Count$({
     count,
-    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '121:45'),
+    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '125:45'),
   })
 }
 
 /**
  * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
- * (spec/policy/unpack/failures.mu:125)
+ * (spec/policy/unpack/failures.mu:129)
  */
 export function failureTimeoutOf(work: Work_, r: number): number {
-  const resource = itemAt(work.resources, r, '126:18')
+  const resource = itemAt(work.resources, r, '130:18')
   const ms: number = resource.pause > 0 ? resource.pause : durationValue(resource.meta, 'failure-timeout', 0)
-  return div(int(ms + 500, '130:11'), 1000, '130:10')
+  return div(int(ms + 500, '134:11'), 1000, '134:10')
 }
 
 /**
- * Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
- * too. (spec/policy/unpack/failures.mu:135)
+ * Whether a resource has reached its migration-threshold on a node. Except in bundles, the failures of the resources whose container
+ * it is (`contents`) count too. (spec/policy/unpack/failures.mu:139)
  */
 export function reachedThreshold(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '136:18')
+  const resource = itemAt(work.resources, r, '140:18')
   if (resource.threshold === 0 || resource.ignoresFailures) {
     return false
   }
   const all = resource.bundle === null ? concat(List.of<number>(r), resource.contents) : List.of<number>(r)
-  const count = sum(all.items.map(i => unexpiredFailCount(work, i, h, failureTimeoutOf(work, i)).count), '139:15')
+  const count = sum(all.items.map(i => unexpiredFailCount(work, i, h, failureTimeoutOf(work, i)).count), '143:15')
   return count > 0 && count >= resource.threshold
 }
 
 /**
  * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
- * (spec/policy/unpack/failures.mu:144)
+ * (spec/policy/unpack/failures.mu:148)
  */
 export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: number): Count {
   const all = failCountOn(work, r, h)
   const expired = timeout > 0 &&
     all.last > 0 &&
-    work.cib.now > int(all.last + timeout, '147:53') &&
+    work.cib.now > int(all.last + timeout, '151:53') &&
     !hasBlockingFailure(work, r, h)
   return expired ? Count$({ count: 0, last: 0 }) : all
 }
 
-/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:152) */
+/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:156) */
 export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   const blocking = new List<Operation>(
-    itemAt(work.resources, r, '153:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
+    itemAt(work.resources, r, '157:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
   )
   return blocking.items.some(
     o2 => historyOn(work, r, h).items.some(
@@ -224,10 +226,10 @@ export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   )
 }
 
-/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:160) */
+/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:164) */
 export function historyOn(work: Work_, r: number, h: number): List<Outcome> {
-  const resource = itemAt(work.resources, r, '161:18')
-  const p = itemAt(work.cib.nodes, h, '162:16').peer
+  const resource = itemAt(work.resources, r, '165:18')
+  const p = itemAt(work.cib.nodes, h, '166:16').peer
   if (p === null) return List.of<Outcome>()
   const entries = first(
     new List<List<Outcome>>(

@@ -65,17 +65,18 @@ export function unpackNodes(cib: Cib, options: Options): List<Host> {
 }
 
 /**
- * Whether a node is a satellite: a remote node without a connection resource, which is an extension of Muster. It joins, leaves
- * and is lost like a cluster node, but does not run fence devices. (spec/policy/unpack/nodes.mu:14)
+ * Whether a node is a satellite: a remote node without a connection resource. Satellites are Muster's extension to Pacemaker. A
+ * satellite joins, leaves and is lost like a cluster node, but does not run fence devices.
+ * (spec/policy/unpack/nodes.mu:14)
  */
 export function isSatellite(node: NodeEntry): boolean {
   return node.permanent.items.some(block => has(block.values, '#satellite'))
 }
 
 /**
- * A node's attributes; transient ones override permanent ones. A satellite's `#kind` is set to remote only here. Its CIB entry
- * has another kind, so that a release without satellites fences it as a lost cluster node instead of assuming that it is
- * stopped. (spec/policy/unpack/nodes.mu:19)
+ * A node's attributes; transient ones override permanent ones. A satellite's `#kind` is satellite in its `NodeEntry`, and becomes
+ * remote only here. A version of Muster without satellites therefore takes it for a cluster node, and fences it when it is lost
+ * instead of assuming that it is stopped. (spec/policy/unpack/nodes.mu:19)
  */
 export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
   const all = merge(merged(node.permanent, emptyContext), merged(node.transient, emptyContext))
@@ -135,8 +136,9 @@ export function nodeKindOf(kind: string): Reach {
 }
 
 /**
- * Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
- * (spec/policy/unpack/nodes.mu:68)
+ * Applies a cluster node's `node_state`. `p.member` (in_ccm) and `p.online` (crmd) are the times at which the node joined the cluster
+ * and the controller group: 0 if it is not in it, and -1 if it never was. With no-quorum-policy=fence, the online nodes of an
+ * inquorate partition are unclean. (spec/policy/unpack/nodes.mu:70)
  */
 export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const node = alter(fresh, {
@@ -151,7 +153,7 @@ export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer
     : unpacked
 }
 
-/** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:83) */
+/** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:85) */
 export function stateWithoutFencing(node: Host, p: Peer): Host {
   if (p.member <= 0) {
     return node
@@ -164,7 +166,7 @@ export function stateWithoutFencing(node: Host, p: Peer): Host {
 
 /**
  * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
- * joining is pending. (spec/policy/unpack/nodes.mu:91)
+ * joining is pending. (spec/policy/unpack/nodes.mu:93)
  */
 export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
   if (node.shutdown) {
@@ -191,7 +193,7 @@ export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '102:84')
+      cib.now >= int(p.member + options.pending, '104:84')
     if (late) {
       return asUnclean(seen, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
@@ -212,7 +214,7 @@ export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer
     : asUnclean(seen, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:116) */
+/** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:118) */
 export function asUnclean(node: Host, cause: Cause): Host {
   return alter(node, { unclean: true, cause: node.cause ?? cause })
 }

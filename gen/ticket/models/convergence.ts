@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '34cd5eadcd0a829de5d5a6274120c42a019a6e5fac648a1f7e8561cfff0abaed',
+  hash: '73f422239be568dd574f6b0129ed1f200926c1dafbc6f7235bec1f6c83806b2e',
   config: settings.fields,
   phases: [],
   state: rules.state,

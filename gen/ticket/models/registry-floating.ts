@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '525982d3b516634d7e98d4b96650e9e9dcdbc0ac40625477e8f9bc582fcd3826',
+  hash: '9fa1e3840178ffcf1ddedf0436b3537875880381d94d8dc2c90c980e9bb1c121',
   config: settings.fields,
   phases: [],
   state: rules.state,

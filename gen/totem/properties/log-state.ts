@@ -40,7 +40,7 @@ export type Logged = Rec & {
   readonly quorate: boolean | null
 }
 
-/** The facts that the nodes have logged about one ring. (spec/totem/properties/log-state.mu:50) */
+/** The facts that the nodes have logged about one ring. (spec/totem/properties/log-state.mu:56) */
 export type Met = Rec & {
   readonly members: SortedSet<NodeId> | null
   readonly olds: SortedMap<NodeId, Ring>
@@ -124,7 +124,10 @@ const Logged$ = maker<Logged>(
 /** The most nodes that corosync supports (PROCESSOR_COUNT_MAX). No list is longer. */
 export const mostNodes: number = 384
 
-/** Returns the state for a log that starts in the middle of a run. (spec/totem/properties/log-state.mu:61) */
+/**
+ * Returns the state for a log that starts in the middle of a run. `seq` is the highest ring sequence number known, or -1.
+ * (spec/totem/properties/log-state.mu:68)
+ */
 export function unknown_(seq: number): Logged {
   return Logged$({
     place: 'Unsure',
@@ -157,8 +160,9 @@ export function unknown_(seq: number): Logged {
 /**
  * Tests whether this cause for entering Gather is possible in the node's phase (see `totem/evs/gather`). A join that arrives in
  * Commit or Recovery is processed first, which may log a Gather or Commit of its own, and then interrupts the membership change.
- * After token loss a node first checks its interface, which may also be logged.
- * (spec/totem/properties/log-state.mu:92)
+ * After token loss a node first checks its interface, which may also be logged. corosync handles a join in Recovery as a
+ * token loss first, so `JoinInRecovery` always follows `TokenLostInRecovery`.
+ * (spec/totem/properties/log-state.mu:100)
  */
 export function isPossibleCause(cause: Cause, n: Logged): boolean {
   if (cause === 'InterfaceUp') return true
@@ -183,31 +187,34 @@ export function isPossibleCause(cause: Cause, n: Logged): boolean {
 
 /**
  * Tests whether the node entered Gather for this cause and from this phase.
- * (spec/totem/properties/log-state.mu:111)
+ * (spec/totem/properties/log-state.mu:119)
  */
 export function gathersFor(n: Logged, cause: Cause, from2: LogPlace): boolean {
   return n.place === 'Gathering' && n.cause === cause && (n.base === from2 || n.base === 'Unsure')
 }
 
-/** Before its first ring, a node handles messages as in Operational. (spec/totem/properties/log-state.mu:114) */
+/** Before its first ring, a node handles messages as in Operational. (spec/totem/properties/log-state.mu:122) */
 export function isUp(place: LogPlace): boolean {
   return place === 'Operating' || place === 'Booting'
 }
 
 /**
  * A node may be in any phase if its log omits the phases or has not shown one yet.
- * (spec/totem/properties/log-state.mu:116)
+ * (spec/totem/properties/log-state.mu:124)
  */
 export function mayBe(n: Logged, place: LogPlace): boolean {
   return n.place === place || n.place === 'Unsure' || !n.detailed
 }
 
-/** Tests whether `a` is known and differs from `b`. (spec/totem/properties/log-state.mu:119) */
+/** Tests whether `a` is known and differs from `b`. (spec/totem/properties/log-state.mu:127) */
 export function differsFrom(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): boolean {
   return a !== null && !same(a, b)
 }
 
-/** spec/totem/properties/log-state.mu:120 */
+/**
+ * Tests whether a list of members stays in ascending order when `next` is appended.
+ * (spec/totem/properties/log-state.mu:129)
+ */
 export function ascends(ring: List<NodeId>, next: NodeId): boolean {
   return ring.items.every(m => m < next)
 }
