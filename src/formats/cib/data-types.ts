@@ -55,7 +55,7 @@ const units: Readonly<Record<string, number>> = {
  */
 export function readMs(text: string): number | null {
   const iso = /^P(?:(\d+)W)?(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?)?(?:(\d+)S)?$/.exec(text)
-  if (iso) {
+  if (iso && /\d/.test(text)) {
     const [weeks, days, hours, minutes, seconds] = iso.slice(1).map(part => Number(part ?? 0)) as [
       number,
       number,
@@ -66,7 +66,7 @@ export function readMs(text: string): number | null {
     return bounded(((((weeks * 7 + days) * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000)
   }
   const found = /^\s*([+-]?\d+)(?:\.\d*)?\s*([a-z]*)\s*$/i.exec(text)
-  const unit = units[found?.[2]?.toLowerCase() ?? '']
+  const unit = lookUp(units, found?.[2])
   return found && unit !== undefined ? bounded(Math.trunc(Number(found[1]) * unit)) : null
 }
 
@@ -82,5 +82,11 @@ const roles: Readonly<Record<string, number>> = {
 
 /** Returns the number of a role, or 0 if the role is missing or unknown. */
 export function readRole(text: string | undefined): number {
-  return roles[text?.toLowerCase() ?? ''] ?? 0
+  return lookUp(roles, text) ?? 0
+}
+
+/** Ignores case, and the properties that every object inherits, such as `constructor`. */
+function lookUp(table: Readonly<Record<string, number>>, word = ''): number | undefined {
+  const key = word.toLowerCase()
+  return Object.hasOwn(table, key) ? table[key] : undefined
 }

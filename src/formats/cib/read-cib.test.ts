@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { readBoolean, readMs, readNumber, readScore, readThousandths } from './data-types.ts'
+import { readBoolean, readMs, readNumber, readRole, readScore, readThousandths } from './data-types.ts'
 import { readInstant } from './dates.ts'
 import { digestOf } from './digest.ts'
 import { readCib } from './read-cib.ts'
@@ -108,4 +108,9 @@ test('dates are calendar dates, days of a year or of a week', () => {
 
 test('parameters have the digest that Pacemaker keeps', () => {
   expect(digestOf(new Map())).toBe('f2317cad3d54cec5d7d7aa7d0bf35cf8')
+})
+
+test('a duration needs a number, and inherited properties are neither units nor roles', () => {
+  expect(['P', 'PT', '5constructor'].map(readMs)).toEqual([null, null, null])
+  expect(readRole('constructor')).toBe(0)
 })

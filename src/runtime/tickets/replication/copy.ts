@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto'
+import { infinity } from '../../../../gen/policy/scores.ts'
+import { readScore } from '../../../formats/cib/data-types.ts'
 import { element, isElement, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
@@ -136,7 +138,7 @@ function dependents(constraints: readonly Element[], ticket: string, named: Reso
 /** Returns a pair of ids if the constraint keeps the second resource from running without the first. Resource sets give no pairs. */
 function mandatoryPairs({ name, attributes }: Element): (readonly [string, string])[] {
   const { score, kind = score === '0' ? 'Optional' : 'Mandatory', first, then, rsc, 'with-rsc': other } = attributes
-  if (name === 'rsc_colocation' && rsc && other && /^\+?INFINITY$/.test(score ?? '')) return [[other, rsc]]
+  if (name === 'rsc_colocation' && rsc && other && readScore(score ?? '') === infinity) return [[other, rsc]]
   const starts = ['first-action', 'then-action'].every(key => ['start', 'promote'].includes(attributes[key] ?? 'start'))
   return name === 'rsc_order' && first && then && kind === 'Mandatory' && starts ? [[first, then]] : []
 }

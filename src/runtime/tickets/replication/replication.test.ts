@@ -49,6 +49,11 @@ describe('what depends on a ticket', () => {
       cib(a + b, `${needs('a')}<rsc_colocation id="o" rsc="b" with-rsc="a" score="9"/>`),
       'a a-needs',
     ],
+    [
+      'a colocation whose score is as large as INFINITY',
+      cib(a + b, `${needs('a')}<rsc_colocation id="o" rsc="b" with-rsc="a" score="1000000"/>`),
+      'a b a-needs o',
+    ],
     ['a tag', cib(a + b, needs('t'), '<tags><tag id="t"><obj_ref id="a"/></tag></tags>'), 'a t-needs t'],
     ['a template stays', cib('<template id="t"/><primitive id="a" template="t"/>', needs('t')), 'a t-needs'],
     [
