@@ -67,3 +67,20 @@ test('so does the prose of the pages', () => {
   })
   expect(wrong).toEqual([])
 })
+
+test('so do the comments of the specs and the source', () => {
+  const files = ['spec', 'src', 'conformance']
+    .flatMap(top =>
+      readdirSync(path.join(root, top), { recursive: true, encoding: 'utf8' }).map(name => path.join(top, name)),
+    )
+    .filter(file => /\.(mu|ts)$/.test(file) && !/\.test\.|\.gen\.|node_modules/.test(file))
+  const wrong = files.flatMap(file =>
+    readFileSync(path.join(root, file), 'utf8')
+      .split('\n')
+      .flatMap((line, i) => {
+        const comment = /^\s*(\/\/|\/\*|\*)/.test(line) ? line.replace(/`[^`]*`|"[^"]*"/g, '') : ''
+        return replacements.filter(([word]) => word.test(comment)).map(([, term]) => `${file}:${i + 1}: write ${term}`)
+      }),
+  )
+  expect(wrong).toEqual([])
+})
