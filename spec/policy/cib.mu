@@ -6,7 +6,7 @@ use policy/values: NameValueSet, Rule, Value
 /// The variant of a resource.
 type ResourceVariant as "Sort" = Primitive | Group | Clone | Bundle
 
-/// A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are the element's own XML attributes.
+/// A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are its XML attributes, `blocks` its meta_attributes.
 type Operation = { name: text, interval: int, role: int, values: map<text, Value>, blocks: list<NameValueSet> }
 
 type ResourceEntry = {
@@ -71,7 +71,7 @@ type Promotion = { name: text, number: int?, score: int }
 /// not in it; -1: it never was).
 type NodeStateEntry as "Peer" = { member: int, online: int, join: text, expected: text?, histories: list<History> }
 
-/// A node with its attributes and status.
+/// A node with its attributes and status. `failures`, `promotions` and `health` are parsed copies of some of those attributes.
 type NodeEntry = {
   name: text,
   permanent: list<NameValueSet>,
@@ -109,9 +109,9 @@ type Order = {
   symmetrical: bool?,
   requireAll: bool
 }
-/// An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which
-/// matter for the forward and the inverse ordering respectively. Otherwise the ordering applies only if the two members are
-/// `neighbours`, at which the sets meet.
+/// An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which matter
+/// for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
+/// set takes part with its member nearest to the other set, and any other set with all its members.
 type SetOrder as "Among" = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
 /// A ticket constraint (`rsc_ticket`); `loss` is its loss-policy.
 type Ticket = { ticket: text, resource: int, role: int, loss: text }

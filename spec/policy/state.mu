@@ -54,8 +54,8 @@ type Options = {
 /// The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
 type NodeKind as "Reach" = ClusterMember as "Member" | Remote | Guest
 
-/// Whether a node is a full cluster node, in the corosync membership. A satellite (see unpack/nodes.mu) is a `ClusterMember` that
-/// is not in it.
+/// Whether a node is a full cluster node, in the corosync membership. A satellite, which is Muster's remote node without a
+/// connection resource (see unpack/nodes.mu), is a `ClusterMember` that is not in it.
 fn isClusterNode(node: SchedulerNode): bool = node.kind == ClusterMember and "#satellite" not in node.attributes
 
 /// A node and its state.
@@ -152,6 +152,7 @@ type Resource = {
   needsUnfencing: bool,
   // the node to which a shutdown lock binds it
   lock: int?,
+  // a failure in its history was treated as a success, so migration-threshold does not apply
   ignoresFailures: bool,
   priority: int,
   // the promotion priority of an instance
@@ -235,7 +236,7 @@ type ActionKey as "Key" = { task: Task, interval: int, notifiedTask as "about": 
 /// Identifies an action that belongs to no resource, such as fencing or a shutdown.
 type NodeActionKey as "Event" = { node as "host": int?, key: ActionKey }
 
-/// An action that may become part of the graph. It is required unless `optional` is set.
+/// An action that may become part of the graph. It is required unless `optional` is set. `task` is that of `key`, or else `Cancel`.
 type Action = {
   resource: int?,
   key: ActionKey,
@@ -335,6 +336,7 @@ type ResolvedColocation as "Pull" = {
 }
 
 /// The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
+/// `variant` is that of the resource being assigned, which may be an ancestor of `resource`.
 type ScoreSnapshot as "Shown" = { variant as "sort": ResourceVariant, resource: int, scores: list<int?> }
 /// The node and the final promotion score of a clone instance, for the same output.
 type PromotionChoice as "Chosen" = { resource: int, node as "host": int?, score: int }

@@ -10,7 +10,7 @@ type ComparisonType as "Kind" = Text | Whole | Decimal
 
 type Test = Defined | Undefined | Equal | Unequal | Less | AtMost | More | AtLeast
 
-/// A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression.
+/// A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression. `than` is the value to compare with.
 type Rule =
   | All(parts: list<Rule>)
   | Any(parts: list<Rule>)

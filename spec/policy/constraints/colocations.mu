@@ -255,8 +255,8 @@ fn addedScores(
   ]
 }
 
-/// Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
-/// primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
+/// Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if its magnitude exceeds
+/// the primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
 fn addWeightedScore(
   work: SchedulerState,
   own: int,

@@ -78,7 +78,7 @@ fn applyConstraints(inout work: SchedulerState) {
 }
 
 /// Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
-/// but only if history records an instance under the bare name.
+/// but only if history records an instance without an instance number. A constraint that resolves to None is dropped.
 fn resolveEntry(work: SchedulerState, e: int): int? {
   let all = [r for r in work.resourcesOfEntry[e] where work.resources[r].entry == e]
   return match first([r for r in all where work.resources[r].number == None]) {

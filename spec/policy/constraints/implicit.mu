@@ -67,6 +67,7 @@ fn orderGroupActions(inout work: SchedulerState, r: int) {
   work := orderTasks(work, r, Start, r, Running, { UnrunnableFirstBlocks })
 }
 
+/// Constrains a group and its members. Active members of an ordered group stop in reverse order, even across an inactive member.
 fn constrainGroup(inout work: SchedulerState, r: int) {
   orderGroupActions(work, r)
   let promotable = work.resources[topOf(work, r)].promotable
@@ -87,9 +88,9 @@ fn constrainGroup(inout work: SchedulerState, r: int) {
 /// Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
 fn constrainMember(inout work: SchedulerState, r: int, m: int, previous: int?, promotable: bool) {
   let isOrdered = ordered(work, r)
-  let leads = isOrdered and previous == None
-  let stopFlags: set<OrderingFlag> = if leads then { After, FirstGraphed } else { FirstGraphed }
-  let stoppedFlags: set<OrderingFlag> = if leads then { FirstImpliesThen } else { ThenGraphed }
+  let isFirstOfOrdered = isOrdered and previous == None
+  let stopFlags: set<OrderingFlag> = if isFirstOfOrdered then { After, FirstGraphed } else { FirstGraphed }
+  let stoppedFlags: set<OrderingFlag> = if isFirstOfOrdered then { FirstImpliesThen } else { ThenGraphed }
   let startedFlags: set<OrderingFlag> = { UnrunnableFirstBlocks, FirstImpliesThen, ThenGraphed }
   let unorderedFlags: set<OrderingFlag> = { FirstImpliesThen, UnrunnableFirstBlocks, FirstGraphed }
   if previous != None and colocated(work, r) {

@@ -1,5 +1,5 @@
 /// Shutdown locks: a resource that was active on a node that shut down cleanly stays stopped until the node returns, instead of
-/// moving. This implements shutdown-lock and shutdown-lock-limit.
+/// moving. This implements shutdown-lock and shutdown-lock-limit. The CIB reader copies a lock from history into `#locked-*`.
 
 use policy/actions/actions: ensureAction, taskKey
 use policy/assign/node-scores: addNodeScore

@@ -26,7 +26,7 @@ fn applyTicket(given: SchedulerState, t: Ticket): SchedulerState {
 }
 
 /// Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
-/// Otherwise the resource is banned, unless only its promotion depends on the ticket.
+/// Otherwise the resource is banned, unless only its promotion depends on the ticket (see `ticketForbidsPromotion`).
 fn applyTicketLoss(inout work: SchedulerState, r: int, t: Ticket) {
   let resource = work.resources[r]
   if resource.members != [] {

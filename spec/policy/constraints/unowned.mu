@@ -1,6 +1,6 @@
 /// Constraints on not owning a ticket, written `ticket="not.NAME"`: an extension of Pacemaker's `rsc_ticket`. A resource that
 /// needs a ticket and one that needs its absence are opposites: neither starts until the other has stopped. A site therefore
-/// counts as not owning the ticket only after the confirmed stop.
+/// counts as not owning the ticket only once its resources that need the ticket have stopped.
 
 use policy/cib: Cib, Ticket
 use policy/assign/node-scores: addScore
@@ -54,8 +54,8 @@ fn excludedIn(cib: Cib): list<Ticket> = [t for t in unownedIn(cib) where t.ticke
 fn waitingIn(work: SchedulerState): list<Ticket> =
   [o.waiter for o in oppositesIn(work.cib) where mayBeActive(work, o.other)]
 
-/// Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
-/// deadline, so it never causes fencing or a freeze.
+/// Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant never causes
+/// fencing or a freeze: a constraint on the promoted role demotes unless its loss-policy is stop, and any other constraint stops.
 fn applyUnownedTickets(inout work: SchedulerState) {
   for t in [u for u in excludedIn(work.cib) where u.role != promoted or u.loss == "stop"] {
     for r in leavesOf(

@@ -19,7 +19,7 @@ use policy/values: scoreValue
 /// Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
 /// locks are disabled.
 fn unpackHistory(inout work: SchedulerState) {
-  // Nodes are read in the order of the status section, which determines the numbering of clone instances.
+  // Nodes are read in the order of the status section (`#state`), which determines the numbering of clone instances.
   var unread = [h for h in indices(work.cib.nodes) by scoreValue(work.nodes[h].attributes, "#state", 0)]
   work.nodesToFence := [h for h in unread where work.nodes[h].cause != None]
   var more = true
@@ -158,25 +158,26 @@ fn recordHistoryNumber(given: ResourceLookup, history: History): ResourceLookup 
 }
 
 /// Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
-/// from the first inactive instance, or else from a new orphan instance.
+/// from the first inactive instance, or else from a new orphan instance. An orphan is also used for a second copy on one node, and
+/// may be used on an offline or unclean node if the resource needs no fencing, so that the configured instance can start elsewhere.
 fn findAnonymousInstance(given: SchedulerState, clone: int, h: int, name: text): ResourceLookup {
   var inactive: int? = None
   var here: int? = None
-  var skip = false
+  var isSecondCopy = false
   for i in given.resources[clone].members {
     if here == None and not canSkipInstance(given.resources[i], h, inactive != None) {
       let r = memberNamed(given, i, name)
       let at = activeOrPendingNodes(given, i)
       if at != [] {
         if at[0] == h {
-          if given.resources[r].active == [] { here := Some(r) } else { skip := true }
+          if given.resources[r].active == [] { here := Some(r) } else { isSecondCopy := true }
         }
-      } else if not skip and inactive == None and not given.resources[i].blocked {
+      } else if not isSecondCopy and inactive == None and not given.resources[i].blocked {
         if given.resources[r].pendingAt ?? h == h { inactive := Some(r) }
       }
     }
   }
-  let chosen = if here == None and not skip then inactive else here
+  let chosen = if here == None and not isSecondCopy then inactive else here
   let node = given.nodes[h]
   let needsOrphan = match chosen {
     Some(r) =>

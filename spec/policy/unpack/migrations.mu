@@ -11,7 +11,7 @@ use policy/values: textValue
 fn nodeNamed(work: SchedulerState, name: text?): int? =
   first([h for h in indices(work.nodes) where Some(work.nodes[h].name) == name])
 
-/// Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending operation is the newest.
+/// Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending one (call ID -1) is the newest.
 fn isNewer(a: OpHistoryEntry, b: OpHistoryEntry, sameNode: bool): bool {
   if a.call < 0 and b.call < 0 { return false }
   if sameNode and a.call >= 0 and b.call >= 0 and a.call != b.call { return a.call > b.call }

@@ -87,7 +87,7 @@ fn isSuccess(code: int): bool = code == ok or code == notRunning or code == runs
 /// `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
 type Expiry as "Age" = { expired as "over": bool, clears: bool }
 
-/// Applies failure-timeout to an entry. It expires only once the whole fail count has. With fencing and a reconnect_interval, a
+/// Applies failure-timeout to an entry. It expires only once the fail count has expired. With fencing and a reconnect_interval, a
 /// connection's recurring monitor does not expire until its node has been fenced.
 fn expiryOf(given: HistoryReplay, o: OpHistoryEntry): Expiry {
   if o.status == statusNotInstalled { return Expiry(expired: false, clears: false) }
@@ -320,8 +320,8 @@ fn recordFailure(given: HistoryReplay, o: OpHistoryEntry, code: int, onFail: tex
   } else if replay.work.resources[r].role < started {
     replay := setRunningRole(replay)
   }
-  let pauses = onFail == "reset" and replay.work.resources[r].reconnectInterval > 0
-  let after = if pauses then stopped else roleAfter(o.task, onFail)
+  let waitsToReconnect = onFail == "reset" and replay.work.resources[r].reconnectInterval > 0
+  let after = if waitsToReconnect then stopped else roleAfter(o.task, onFail)
   if after != started and replay.work.resources[r].nextRole < after {
     replay.work.resources[r].nextRole := after
   }

@@ -7,7 +7,8 @@ use policy/unpack/remotes: markUnclean
 use policy/scores: infinity
 use policy/state: SchedulerState, stopped
 
-/// Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there.
+/// Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there. The internal
+/// values are reset (for a failed remote connection), container (restart-container) and ban (migrate).
 fn applyOnFail(inout work: SchedulerState, r: int, h: int, onFail: text, isActive: bool) {
   match onFail {
     "demote" => {

@@ -98,7 +98,7 @@ fn discardTransientState(inout work: SchedulerState, h: int) {
 }
 
 /// Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
-/// resources.
+/// resources. The container's ID is the name of the node attribute whose value is `#launcher`, because values lose their case.
 fn linkRemovedGuests(given: SchedulerState): SchedulerState {
   var work = given
   for h in [h for h in indices(given.nodes) where given.nodes[h].kind == Remote and given.nodes[h].connection != None] {

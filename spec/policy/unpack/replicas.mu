@@ -5,7 +5,7 @@ use policy/scores: infinity
 use policy/state: Replica, SchedulerState
 use policy/values: Value, scoreValue, textValue
 
-/// Groups the members of a bundle by their replica number.
+/// Groups the members of a bundle into replicas. The CIB reader creates them, and labels them with `#replica` (a number) and `#part`.
 fn linkReplicas(given: SchedulerState, bundle: int): SchedulerState {
   var work = given
   let members = given.resources[bundle].members

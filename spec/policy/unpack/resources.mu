@@ -1,5 +1,6 @@
 /// Creates resources and clone instances from the CIB. This implements the resource meta-attributes, with their inheritance from
-/// parents and rsc_defaults, and the clone options of Pacemaker Explained. Names that begin with # are added by the CIB reader.
+/// parents and rsc_defaults, and the clone options of Pacemaker Explained. Names that begin with # are added by the CIB reader:
+/// `#pause` is reconnect_interval, `#container` is the container's CIB entry, and `#former` marks a removed remote node.
 
 use policy/cib: Cib, ResourceEntry
 use policy/unpack/replicas: linkReplicas
