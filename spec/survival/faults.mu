@@ -1,4 +1,5 @@
 /// The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
+/// `muster check CIB.xml` searches their sequences. A satellite is a remote node without a connection resource (policy/unpack/nodes.mu).
 
 use cluster/outcomes: AgentResult, Job, withAgentResult, withFailuresCleared, nodeHistoryOf, runs, sorted, emptyHistory
 use cluster/peers: asLost, asFenced, asOnline
@@ -123,7 +124,7 @@ fn failedEverywhere(cib: Cib, name: text): bool =
   members(cib) != {}
     and forall h in members(cib): exists f in cib.nodes[h].failures: f.name == name and f.count >= infinity
 
-/// Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
+/// Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
 fn bringAllUp(inout cluster: ClusterState, setup: FixedSetup) {
   let satellites = { h for h in indices(cluster.cib.nodes) where isSatellite(cluster.cib.nodes[h]) }
   for h in ringNodes(cluster.cib) + satellites {
@@ -166,6 +167,7 @@ fn withoutResources(node: NodeEntry, names: set<text>): NodeEntry =
     }
   }
 
+/// The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket.
 fn ticketsOf(cib: Cib): set<text> {
   var all: set<text> = {}
   for c in cib.constraints {

@@ -1,4 +1,4 @@
-/// Fencing as the search models it: whether a node can be fenced, by which devices, and whether two nodes can fence each other at once.
+/// Fencing in `muster check CIB.xml`: whether a node can be fenced, by which devices, and whether two nodes can fence each other at once.
 
 use survival/situation: ClusterState, members
 

@@ -29,8 +29,8 @@ type Violation =
   | Stranded(lack: Outage)
   // No device can fence the node, or with `on` unfence it. `silent` lists the unresponsive devices.
   | Unfenceable(host: int, on: bool, silent: set<text>)
-  // These three never end. The resource is stopped or demoted in every round (`Restless`), a failing operation is retried (`Retried`), or
-  // the resource returns to a node on which it cannot start (`Flaps`).
+  // These three repeat for ever. The resource is stopped or demoted in every loop (`Restless`), a failing operation is retried
+  // (`Retried`), or the resource returns after each failure-timeout to a node on which a start fails (`Flaps`).
   | Restless(name: text)
   | Retried(name: text)
   | Flaps(name: text)
@@ -83,7 +83,7 @@ fn isMet(survey: Survey, goal: Goal): bool =
 fn isUnintended(outage: Outage): bool = outage.cause != Disabled or outage.dependents != []
 
 /// Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
-/// alone during maintenance.
+/// alone during maintenance. `auxiliary` resources are fence devices and connections; a `Blocked` one is active but cannot be recovered.
 fn isAvoidable(result: ReactionResult, outage: Outage): bool {
   let service = result.survey.services[outage.goal.name]
   if service.auxiliary or not service.critical or result.cluster.maintenance != {} { return false }
@@ -111,8 +111,8 @@ fn obstacleExpires(result: ReactionResult, blocked: NodeObstacle): bool = match 
 
 // ------------------------------------------------------------------ disturbances of healthy resources
 
-/// The resources that were interrupted although the event did not affect them. The caller reports each only if a small change of the CIB
-/// avoids it.
+/// The resources that were interrupted although the event did not affect them. `Moved` and `Restarted` are reported only if
+/// `muster check` finds a change of the configuration that avoids them.
 fn disturbances(was: ReactionResult, event: Event, now: ReactionResult): list<Violation> {
   if now.finish != BecomesQuiescent
     or not was.cluster.cib.quorate

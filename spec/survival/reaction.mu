@@ -72,7 +72,7 @@ fn changesState(action: StepCommand): bool = match action {
 fn maxTransitions(cib: Cib): int = 12 + 2 * size(cib.nodes)
 
 /// Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
-/// for it.
+/// for it. Unfencing fails only if, in addition, some device is unresponsive.
 fn executePlan(given: ClusterState, plan: Plan, fencer: Fencer): TransitionResult {
   var result = TransitionResult(cluster: given, done: [], unanswered: {}, failed: {})
   var left = plan.steps
@@ -157,6 +157,7 @@ fn interrupted(done: list<StepCommand>): set<ResourceOnNode> {
 
 // ------------------------------------------------------------------ the operation history of nodes
 
+/// A node's operation history. Callers that record a result first order it by resource name, with `sorted`.
 fn historyAt(cluster: ClusterState, h: int): NodeHistory = nodeHistoryOf(cluster.cib.nodes[h])
 
 /// Replaces a node's operation history. A remote or guest node is also marked as online.

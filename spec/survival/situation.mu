@@ -34,7 +34,7 @@ fn stateWithoutFaults(cib: Cib): ClusterState =
     quorumLost: false
   )
 
-/// The node's `#kind` attribute: "cluster", "remote" or "container". A satellite counts as "remote".
+/// The node's `#kind` attribute: "cluster", "remote" or "container". A satellite, which has no connection resource, counts as "remote".
 fn kindOf(node: NodeEntry): text =
   if isSatellite(node) then "remote" else textValue(merged(take(node.permanent, 1), emptyContext), "#kind", "cluster")
 
@@ -86,7 +86,7 @@ const valueOne: Value = Value(
 fn withoutAttributes(blocks: list<NameValueSet>, names: set<text>): list<NameValueSet> =
   [b with { values: b.values - names } for b in blocks]
 
-/// Sets or deletes a permanent node attribute. It is set in the first block, which has the built-in attributes and always applies.
+/// Sets or deletes a permanent node attribute. It is set in the first nvpair set, which has the built-in attributes and always applies.
 fn withNodeFlag(given: NodeEntry, name: text, isSet: bool): NodeEntry {
   var node = given with {
     permanent: withoutAttributes(given.permanent, { name }),

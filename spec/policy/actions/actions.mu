@@ -1,5 +1,5 @@
 /// Creates and finds actions, and records the orderings between them. Whether a new action is runnable depends on the state of
-/// its node, the resource's `requires` meta-attribute and no-quorum-policy.
+/// its node, the resource's `requires` meta-attribute and no-quorum-policy. `r`, `h` and `a` index resources, nodes and actions.
 
 use policy/actions/causes: Cause
 use policy/unpack/remotes: markUnclean, mayFence, reachable

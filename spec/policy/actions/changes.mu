@@ -17,7 +17,7 @@ type Match = Missing | Equal | Other
 /// parameters.
 type Digests = { all: Match, restart: Match, secure as "open": Match }
 
-/// Classifies a parameter change. `own` means that the operation has parameters of its own, which a reload cannot apply.
+/// Classifies a change; `Secret`: only private parameters differ. With `own`, the operation has its own parameters, so it cannot reload.
 fn changeOf(digests: Digests, own: bool): ParameterChange {
   if digests.restart != Other and digests.all == Equal { return Same }
   if digests.secure == Equal { return Secret }
@@ -46,7 +46,7 @@ fn handleDefinitionChanges(inout work: SchedulerState) {
   }
 }
 
-/// Whether a primitive is recorded in history under this instance number.
+/// Whether a primitive is recorded in history under this instance number. A `renamed` instance is recorded under its `alias`.
 fn hasHistoryNumber(resource: Resource, number: int?): bool =
   resource.members == [] and (if resource.renamed then resource.alias else resource.number) == number
 
@@ -71,6 +71,7 @@ fn checkHistory(inout work: SchedulerState, r: int, h: int, history: History) {
     work.resources[r].startPending := true
   }
   let since = lastStartIndex(history.entries)
+  // Skip a history that ends stopped: no start follows the stop, and no result of OCF_SUCCESS (0) or OCF_RUNNING_PROMOTED (8).
   if since > 0
     and history.entries[since - 1].task == "stop"
     and no o in drop(history.entries, since): o.code == 0 or o.code == 8 or o.task == "start" {

@@ -95,7 +95,7 @@ fn primitiveSummary(work: SchedulerState, r: int): ActionSummary {
 }
 
 /// Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
-/// notifications.
+/// notifications. The stop is migratable unless an instance restarts.
 fn scheduleClone(given: SchedulerState, r: int): SchedulerState {
   let d = actionSummary(given, r)
   let start = ensurePseudoAction(given, r, Start, not d.starts, true)

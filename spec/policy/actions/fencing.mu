@@ -70,8 +70,8 @@ fn needsPriorityDelay(work: SchedulerState, h: int): bool {
   return not majority and min(weights) < max(weights) and work.nodes[h].priority == max(weights)
 }
 
-/// Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
-/// node.
+/// Fences a guest node that must be reset. The fencing is a pseudo-action that follows the stop of its container, or the fencing
+/// of the container's node.
 fn fenceGuest(given: SchedulerState, h: int): SchedulerState {
   let c = containerOf(given, h) ?? 0
   let stop = latestAction(given, c, Stop, None)
@@ -144,7 +144,7 @@ fn orderStartsAfterFencing(inout work: SchedulerState, r: int, fencing: int, h: 
 
 /// Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
 fn implyStopsByFencing(inout work: SchedulerState, r: int, fencing: int, h: int) {
-  // For a bundled resource, only the stop of its outermost parent within the bundle is ordered after the fencing.
+  // For a bundled resource, only the stop of the bundle's inner clone is ordered after the fencing.
   let bundled = work.resources[r].bundle != None
   let waits = work.resources[r].requires == Fencing or work.nodes[h].kind == Guest
   for a in findActions(work, r, taskKey(Stop), Some(h)) {

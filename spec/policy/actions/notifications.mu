@@ -35,7 +35,7 @@ fn addNotifyPseudoAction(given: SchedulerState, r: int, key: ActionKey, trigger:
 
 fn findAction(work: SchedulerState, r: int, key: ActionKey): int? = first(findActions(work, r, key, None))
 
-/// Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
+/// Creates a task's notification pseudo-actions: pre and confirmed-pre before the action `begin`, post and confirmed-post after `end`.
 fn addNotifyPseudoActions(inout work: SchedulerState, r: int, task: Task, begin: int?, end: int?) {
   if begin is Some(a) {
     work := addNotifyPseudoAction(
@@ -83,7 +83,7 @@ fn orderNotifications(
   None => work
 }
 
-/// Notifies the clone's instances after fencing has implied the stop of `r`.
+/// Notifies the clone's instances after fencing has implied the stop of `r`. The post pseudo-actions belong to `r`, not to the clone.
 fn notifyAfterFencing(given: SchedulerState, r: int, fencing: int): SchedulerState {
   var work = addNotifyPseudoActions(given, r, Stop, None, Some(fencing))
   for one in primitivesOf(work, topOf(work, r)) { notifyInstance(work, r, one, Stop, Fence) }

@@ -66,7 +66,7 @@ fn discoveryDisabled(work: SchedulerState, h: int): bool {
 fn probe(given: SchedulerState, r: int, h: int): SchedulerState {
   let resource = given.resources[r]
   if resource.variant == Clone and resource.exclusive and get(resource.discovery, h) ?? Always != Exclusive {
-    // With exclusive discovery, an unmarked node is removed from the clone's allowed nodes.
+    // With exclusive discovery, the clone is allowed only on nodes whose location constraint has resource-discovery=exclusive.
     var work = given
     work.resources[r].scores[h] := None
     return work

@@ -47,7 +47,7 @@ fn scheduleMonitors(inout work: SchedulerState, r: int) {
 }
 
 /// Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
-/// every role but Promoted. One that is already running is optional.
+/// every role but Promoted. One that is already running (`known`, since reading the history created its action) is optional.
 fn scheduleActiveMonitor(given: SchedulerState, r: int, o: Operation, h: int): SchedulerState {
   if o.role == stopped { return given }
   let started = ensureAction(given, r, taskKey(Start), Some(h), true)

@@ -50,7 +50,7 @@ fn orderAfterUnfencing(given: SchedulerState, r: int, a: int, orderFlag: Orderin
     else work
 }
 
-/// Orders a stop before the unfencing of its node, with the flag `ThenImpliesFirst`.
+/// Orders a stop before the unfencing of its node. Despite its name, `ThenImpliesFirst` does not make an optional stop required here.
 fn orderBeforeUnfencing(work: SchedulerState, r: int, stop: int, h: int): SchedulerState {
   if not work.resources[r].needsUnfencing { return work }
   let made = ensureUnfencing(work, h)

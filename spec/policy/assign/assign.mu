@@ -350,7 +350,7 @@ fn countInstance(inout work: SchedulerState, r: int, h: int) {
 }
 
 /// Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
-/// reserved for one of the `remaining` instances, and the attempt is repeated.
+/// reserved for one of the `remaining` instances (it stays in `counts` until the loop ends), and the attempt is repeated.
 fn assignToCurrentNode(inout work: SchedulerState, r: int, i: int, h: int, maxPerNode: int, remaining: int) {
   if work.resources[i].scores[h] ?? -1 < 0 { return }
   let own = [i] + work.resources[i].members

@@ -23,6 +23,7 @@ fn promotionScore(work: SchedulerState, r: int, h: int): int? {
   }
   let candidates = [p for p in work.cib.nodes[attributeNode(work, r, h)].promotions where p.name == resource.name]
   if candidates == [] or not promotionScoreApplies(work, r, h) { return None }
+  // Agents name the score after the instance's ID in history, whose number may differ from the one that the scheduler gave it.
   let historyNumber = if resource.renamed then resource.alias else resource.number
   let own = first([p.score for p in candidates where p.number == historyNumber])
   return if own != None or resource.unique then own else first([p.score for p in candidates where p.number == None])

@@ -102,11 +102,11 @@ fn addUtilization(work: SchedulerState, r: int, all: set<int>, before: map<text,
       }
     }
     Clone => {
-      let near = [i for i in resource.members where exists m in work.resources[i].members: m in all]
-      for i in near {
+      let linkedGroups = [i for i in resource.members where exists m in work.resources[i].members: m in all]
+      for i in linkedGroups {
         if i not in all { sum := addUtilization(work, i, all, sum) }
       }
-      if near == [] and no i in resource.members: i in all {
+      if linkedGroups == [] and no i in resource.members: i in all {
         for i in take(resource.members, 1) { sum := addUtilization(work, i, all, sum) }
       }
     }

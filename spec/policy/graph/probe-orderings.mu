@@ -16,8 +16,8 @@ type ProbeOrdering as "Caution" = { resource: int, action: int, flags as "bonds"
 
 fn probesOf(work: SchedulerState, r: int): list<int> = findActions(work, r, taskKey(Monitor), None)
 
-/// Collects the probe orderings. This must precede `propagateActionFlags`, which replaces relations. They are added after it,
-/// because most of them concern actions that turn out to be optional.
+/// Collects the probe orderings. This must precede `propagateActionFlags`, which redirects relations to the completion of a
+/// collective. The orderings are added after it, because most of them concern actions that turn out to be optional.
 fn collectProbeOrderings(work: SchedulerState): list<ProbeOrdering> {
   if not work.options.probes { return [] }
   let probed = [probesOf(work, r) != [] for r in indices(work.resources)]

@@ -98,7 +98,7 @@ fn isValidRelation(work: SchedulerState, relation: ActionRelation): bool {
 /// The flags that do not make an action wait for an unrunnable predecessor.
 const nonBlockingFlags: set<OrderingFlag> = { After, FirstGraphed, ThenGraphed }
 
-/// Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
+/// Whether the first action of a relation is an input of the second, even if it is not in the graph (the transition is then invalid).
 fn isInput(work: SchedulerState, relation: ActionRelation): bool {
   let first = work.actions[relation.first]
   let orderFlags = relation.flags
