@@ -82,7 +82,7 @@ fn groupOf(payload: Payload): text? = match payload {
 /// Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
 fn isRelayed(payload: Payload): bool = groupOf(payload) is Some(_) or payload is Note(_)
 
-/// The payload size of an event, in bytes. Events without a body count as 0.
+/// The payload size of an event, in bytes. All events but group messages and their fragments count as 0.
 fn weightOf(event: LogEvent): int = match event {
   GroupDelivery(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
   GroupDelivery(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes

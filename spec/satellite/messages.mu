@@ -33,7 +33,8 @@ type SatelliteEntry as "Known" = {
 /// next message is accepted with any number.
 const uncounted: int = -1
 
-/// The replicated state, or one part of it during a transfer.
+/// The replicated state, or one part of it during a transfer. `prefers`: the preferred parents of each satellite, best first.
+/// `drained`: the parents that an operator has taken out of service.
 type SatelliteTable as "Knowledge" = {
   known: map<Node, SatelliteEntry>,
   prefers: map<Node, list<Node>>,
@@ -46,7 +47,7 @@ type SatelliteTable as "Knowledge" = {
 /// - `lastEventAt`: the sequence number of the latest event that it logged or missed.
 /// - `openSessions`: the satellites with which it has an open session.
 /// - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
-/// - `ringOffset`: the offset that it adds to ring sequence numbers.
+/// - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
 type SyncReport as "Stance" = {
   quorate: bool,
   at: SequenceNumber,
@@ -178,7 +179,7 @@ fn inParts(satellites: set<Node>): list<set<Node>> {
 }
 
 /// A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
-/// then). `outbox` holds its `OutboxReport` until the `Welcome` arrives.
+/// then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. `last` is the satellite's position in the total order.
 type Session = {
   epoch as "bond": SequenceNumber,
   incarnation as "life": int,

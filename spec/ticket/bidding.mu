@@ -1,5 +1,5 @@
 /// How `Ticket` reacts to bids: a site with a bid starts an election for a ticket without an owner, and the owner releases the ticket
-/// when it becomes unwilling or a higher bidder asks for a fail-back. `ticket/bids` compares the offers.
+/// when it becomes unwilling or a higher bidder asks for a fail-back. An offer is the bid as sent to other members (`ticket/bids`).
 
 use ticket/bids: Offer, reclaims, wouldTake
 use ticket/messages: AskStatus, CandidacyChanged
@@ -8,6 +8,7 @@ part of Ticket {
   on CandidacyChanged(offer: newOffer, value: bid, willing: isWilling, principal: actsForSite) {
     let wasSilent = isSilent()
     if newOffer != offer and phase == Follower and armed(expires) {
+      // The owner of a registry answers with a heartbeat, whose acknowledgement carries the new offer.
       send AskStatus to leader ?? self
     }
     offer := newOffer
@@ -29,7 +30,7 @@ part of Ticket {
 
   routine ownOffer(): Offer? { return if armed(abstain) then None else offer }
 
-  /// Records the offer of a site, and releases the ticket for a fail-back. The site must claim the ticket in two rounds, so that a
+  /// Records the offer of a site, and releases the ticket for a fail-back. The site must ask in two heartbeat rounds, so that a
   /// brief contact does not move it.
   routine recordOffer(peerOffer: Offer?, peer: Node) {
     when config.assisted and peer in config.sites else "bids are off, or the peer is not a site"

@@ -47,7 +47,7 @@ fn isPrincipal(p: Partition): bool {
 
 fn canRun(p: Partition): bool = p.quorate or not p.needsQuorum
 
-/// A missing attribute equals no value.
+/// The first prerequisite that fails. A missing attribute fails every `eq` test, and passes every `ne` test.
 fn unmet(prerequisites: list<Prerequisite>, attributes: map<text, text>, byOperator: bool): text? =
   first(
     [
@@ -68,6 +68,7 @@ machine Candidacy {
     /// Whether the cluster can be surveyed, and for how long each `PartitionIs` counts.
     watches: bool = false
     reportLife: duration = 15s
+    /// Whether the member (the ticket daemon) runs as a resource of its site's cluster; see `ticket/floating`.
     floating: bool = false
     /// For models: the bid at the first start.
     initial: Bid? = None

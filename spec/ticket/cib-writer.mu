@@ -20,7 +20,7 @@ type WriteOutcome =
   | WriteFailed
   // The Muster node has no control socket. It also removes that when it halts, or exits at a second SIGTERM; then there is no record.
   | NoSocket(shutdown: Shutdown?)
-  // `stopped` is `vacated` of `cluster/ticket-loss`.
+  // `stopped` is `isVacated` of `cluster/ticket-loss`.
   | NodeWrote(stopped: bool)
   // `dcState` is absent if the tools work on a `CIB_file`. `stopped` is `dependentsStopped` of `ticket/pacemaker`, from a later query.
   | PacemakerWrote(dcState: text?, stopped: bool)
@@ -78,7 +78,7 @@ machine TicketWriter {
     /// How often a grant is repeated to a Muster node, and to Pacemaker.
     nodeRefresh: duration = 1s
     pacemakerRefresh: duration = 5s
-    /// How long an owner waits for a site that is shut down.
+    /// How long an owner waits for a site that is shut down, before `SiteUnavailable` asks it to release the ticket.
     patience: duration = 600s
   }
   state {
@@ -90,7 +90,7 @@ machine TicketWriter {
     /// The call in progress, and whether it is followed by a report.
     calling: TicketEntry? = None
     reporting: bool = false
-    /// Whether the last write that succeeded was a grant.
+    /// For status reports: whether the last write that succeeded was a grant.
     committed: bool = false
     /// Whether the cluster has answered since this member started.
     reached: bool = false

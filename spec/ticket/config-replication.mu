@@ -4,8 +4,8 @@
 /// replaces only those whose edits it includes. Late and repeated offers therefore need no sequence numbers, and a site that takes the
 /// ticket over with an old copy cannot undo the edits that it missed.
 ///
-/// The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender emits `Publish`; the
-/// receiver emits `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender ends with `Acknowledged`.
+/// The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender's host signals `Publish`;
+/// the receiver's signals `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender's ends with `Acknowledged`.
 ///
 /// Invariants: no edit is lost unless an operator forces it (`noEditLost`, in `ConfigTwoSites`, `ConfigThreeSites` and `ConfigForced`),
 /// and copies go only from the owner to sites that accept them (`onlyOwnerSends`, `ownerKeepsItsCopy` and `optedIn`, in
@@ -31,7 +31,7 @@ type Verdict =
 
 /// The CIB's record of its copy, reported each time that the CIB is read. Another member process of this site may have written it.
 signal Recall(version: Version, recorded: Digest)
-/// `owner` is the ticket's, as far as this member knows. `local` has just been read from the CIB.
+/// `owner` is the ticket's, as far as this member knows. `commanded`: an operator asked. `local` has just been read from the CIB.
 signal Publish(owner: Node?, commanded: bool, local: Digest)
 signal Admit(sender: Node, owner: Node?, accepts: bool)
 signal Compare(version: Version, offered: Digest, local: Digest)
@@ -50,7 +50,7 @@ fn merged(a: Version, b: Version): Version =
 machine ConfigReplica {
   config {
     sites: set<Node>
-    /// Unique to this process. The first one names the state folder.
+    /// Unique to this process. The nonce of the first start is stored as the id of the state folder.
     nonce: text = "-"
   }
   durable {

@@ -74,7 +74,7 @@ part of Ticket {
   on RequestVote(term: theirs, reason: why, lastOwned: theirOwned) from peer {
     when not isSilent() else "another partition may act for this site"
     let owned = armed(expires) and leader != Some(peer)
-    // This member may still hold the lease of an owner that has released the ticket.
+    // This member may have missed the release, and still be timing the lease of the former owner.
     let givenAway = why == StepDown and leader != Some(self) and not honoursRunningLease()
     if revoked and theirOwned ?? -1 > lastOwned { learnOfGrant(theirOwned ?? -1) }
     // The candidate has missed the revoke. Without `lastOwned`, a former owner may also know of a later grant.
@@ -149,6 +149,7 @@ part of Ticket {
   fn awaited(): set<Node> =
     if not electsEarly() then members() else if granted then {} else config.sites - { former ?? self }
 
+  /// A vote for no site announces that the owner has released the ticket.
   on VoteFor(leader: choice, term: theirs) from peer in Follower {
     when choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm
       else "the election is over"

@@ -31,8 +31,8 @@ part of Ticket {
     }
   }
 
-  /// Joins the protocol as a blank member. Without fencing, the member of another partition may have promised leases until it noticed
-  /// the split. A second `acquireAfter` covers that time.
+  /// Joins the protocol as a blank member: one that may have forgotten a lease that it promised. Without fencing, the member of another
+  /// partition may have promised leases until it noticed the split. A second `acquireAfter` covers that time.
   routine joinProtocol() {
     become Init
     complete := false

@@ -45,6 +45,7 @@ machine Forwarder {
     when command in keys(outstanding) and peer in outstanding[command].owners else "no such command is outstanding"
     match progress {
       Accepted => {
+        // The next poll is not a retransmission, so it brings the count to 0.
         outstanding[command].timeouts := -1
         arm poll(command) for min(config.timeout, config.follow)
       }

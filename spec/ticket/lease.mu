@@ -106,8 +106,8 @@ part of Ticket {
 
   ignore Ack in Follower, Candidate because "this member is not the owner"
 
-  /// Whether no other site can hold a lease. A blank member may have promised one to a site that does not answer, so it does not count
-  /// towards the majority of a new owner.
+  /// Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
+  /// does not answer, so it does not count towards the majority of a new owner.
   fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or config.sites subset acked
 
   /// Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.

@@ -2,10 +2,11 @@
 
 use ticket/bids: Offer
 
-/// The reason for an election.
+/// The reason for an election: an operator's grant, the expiry of a lease, a former owner's own attempt, or the owner's release.
 type Reason = Admin | TicketLost | Reacquire | StepDown
 /// The kind of message that an `Ack` acknowledges.
 type Request = OfHeartbeat | OfUpdate | OfRevoke
+/// `TermStillValid`: a lease is still running. `YouOutdated`: the candidate has missed a revoke.
 type Refusal = TermOutdated | TermStillValid | YouOutdated
 /// The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
 type Protocol as "Keeping" = Booth | Registry
@@ -29,10 +30,10 @@ type Progress = Accepted | Completed | NotOwner | Unwanted
 /// Asks a member for its view of the ticket.
 message AskStatus
 /// The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
-/// lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that `inquires` sends it for such a
-/// ticket.
+/// lost its owner, and is not revoked. `lastOwned` is the latest term known to have had an owner; it is sent only for a vacant ticket,
+/// by a member with the setting `inquires`.
 message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false, lastOwned: int? = None)
-/// `lastOwned` is the sender's variable of that name. Only members of a registry send it.
+/// `lastOwned` is the latest term known to have had an owner. Only members of a registry send it.
 message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
 /// A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
 message VoteFor(leader: Node?, term: int, offer: Offer? = None)

@@ -7,8 +7,8 @@ part of Ticket {
 
   // ---------------------------------------------------------------- leases
 
-  /// A heartbeat asks for a full lease, so a follower that misses the update still outlasts the owner. boothd's heartbeat carries only
-  /// the remainder of the old lease.
+  /// A heartbeat asks for a full lease, so a follower's lease outlasts the owner's even if it misses the update. boothd's heartbeat
+  /// carries only the remainder of the old lease.
   fn promisesFullLease(): bool = strict()
 
   /// The owner numbers its heartbeats and times its lease from the sending of the acknowledged one, less an allowance for clock drift.

@@ -46,6 +46,7 @@ part of Ticket {
     if phase != Leader { exit() }
   }
 
+  /// A member that knows of no owner and no revoke takes the grant as evidence that its site is the owner, and tries to reacquire it.
   on GrantFound(term: theirs, validFor) {
     if phase == Init and leader == None and not revoked {
       leader := Some(self)

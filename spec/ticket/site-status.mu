@@ -52,7 +52,7 @@ machine SiteSurvey {
       }
     }
   }
-  /// A survey in progress could otherwise bring back a grant that is revoked meanwhile.
+  /// The member's own grant ends the search. Otherwise a survey in progress could bring that grant back after a revoke.
   on WriteTicket(granted) {
     if granted { searching := false }
   }

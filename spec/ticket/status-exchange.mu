@@ -58,7 +58,7 @@ part of Ticket {
     if config.inquires and learnsMissedGrants() and isSite() { arm inquiry }
   }
 
-  /// An arbitrator starts no election, so a site that was cut off would never learn of a grant from it without asking.
+  /// If only an arbitrator knows of a grant whose owner is gone, no election starts. A site that missed the grant must therefore ask.
   on inquiry {
     when isIdle() and not isSilent() else "the ticket is known to be in use, or this member does not act for its site"
     send AskStatus to others()

@@ -71,7 +71,7 @@ machine Ticket {
     rounds: int = 1_000_000_000
     /// For `Registry`: the minimum delay before a site asks again for a ticket whose lease was about to end.
     recheck: duration = 1s
-    /// Whether a cluster answers with `SiteReported`.
+    /// Whether the site's cluster reports the stop of the ticket's resources (`SiteReported`).
     reports: bool = false
     /// Whether the stack has `Candidacy` and `Forwarder`.
     assisted: bool = false
@@ -129,7 +129,7 @@ machine Ticket {
     blanks: set<Node> = {}
     /// An operator asserts, with `--immediate`, that no other site owns the ticket.
     forced: bool = false
-    /// `active` dates from before the start. The machine may have rebooted since, and then no resource is left to protect.
+    /// `active` dates from before the start. The computer may have rebooted since, and then no resource is left to protect.
     unverified: bool = false
     /// A shutdown waits for the resources to stop.
     leaving: bool = false

@@ -118,7 +118,7 @@ part of Parent {
     move(satellite, parent)
   }
 
-  /// Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `handingOver`).
+  /// Reassigns a satellite. The old parent stops serving it, but keeps the connection until the new parent's claim succeeds or fails.
   routine move(satellite: Node, parent: Node) {
     if get(sessions, satellite) is Some(_) {
       close(satellite)

@@ -59,7 +59,7 @@ part of Parent {
     }
   }
 
-  /// Claims the next batch from the queue, once half of the window is free.
+  /// Claims the next batch from the queue, once at most half of `window`, the limit on claims in progress, is in use.
   routine claimBatch() {
     when size(queue) > 0 else "no satellite is waiting to be claimed"
     if 2 * size(pending) <= config.window {
@@ -73,6 +73,7 @@ part of Parent {
     if size(queue) > 0 and not armed(stalled) { arm stalled }
   }
 
+  /// No claim has progressed in time, so those in progress no longer count against the window.
   on stalled in Acting {
     pending := {}
     claimBatch()

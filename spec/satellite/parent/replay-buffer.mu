@@ -98,7 +98,8 @@ part of Parent {
     recordGap()
   }
 
-  /// Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
+  /// Handles a fragmented message that was begun on an earlier ring and ends after the state exchange (`uneven`). Only the members from
+  /// that ring deliver it, so it cannot have a sequence number, and its audience is notified of a gap.
   routine skipPartialDelivery(payload: Payload, from: Node) {
     when reachesSatellite(payload, from) else "no satellite is a recipient"
     clearLog()

@@ -79,7 +79,7 @@ part of Parent {
   }
 
   /// Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
-  /// gets a snapshot, which reports a gap unless it is the satellite's first.
+  /// gets a snapshot, which reports a gap unless it is the satellite's first. `missed` rules out a replay: the log lacks events for it.
   routine resume(satellite: Node, missed: bool) {
     let last = sessions[satellite].last
     let received = countUpTo(replayBuffer, last ?? at)

@@ -174,7 +174,7 @@ part of Parent {
       }
     }
     for s, k in before {
-      // The satellite may have accepted the interrupted claim, so that parent is preferred to any that is not configured for it.
+      // The satellite may have accepted the interrupted claim, so the claimant ranks just after its configured preferred parents.
       if k.owner is Claimed(parent, _) and known[s].tried == {} and s not in members {
         assignPreferring(s, prefers[s] + [parent])
       }

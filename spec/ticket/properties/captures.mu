@@ -8,6 +8,7 @@ signal TicketWatched(members: int, lease: duration?)
 signal HeartbeatSent
 /// Emitted at the member that acknowledges.
 signal HeartbeatAcked(owner: Node, time: duration)
+/// Emitted at a member that sends a revoke or announces a release.
 signal TicketGivenBack
 
 monitor TicketLaws {

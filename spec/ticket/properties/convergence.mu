@@ -5,7 +5,8 @@
 ///
 /// - A majority of the members is up and connected. Other members, and the clusters of sites, may stay down. For a manual ticket all
 ///   members are up, since they believe only a site's report about itself.
-/// - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its conditions pass.
+/// - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its `attr-prereq` and
+///   `before-acquire-handler` pass.
 /// - The ticket is in use: a grant has succeeded, and no revoke was requested since. A manual ticket never fails over.
 /// - No owner has to keep the ticket for safety. It has to while its resources may be active and it cannot see them stop: its cluster
 ///   node was killed or lost quorum under the running member, left the resources running, or left other nodes behind; or a
