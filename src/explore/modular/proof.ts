@@ -37,7 +37,7 @@ type ProofLimits = Pick<Limits, 'work' | 'enough'>
 
 /**
  * Returns the names of the `always` properties that it proves. It proves none if the model has operators or nodes that
- * leave, if a step may fail, or if a limit is reached. The analysis restarts whenever the data abstraction is refined.
+ * leave (`gone after`), if a step may fail, or if a limit is reached. The analysis restarts whenever the data abstraction is refined.
  */
 export function* proveInvariants(
   model: TModel,
@@ -81,7 +81,7 @@ function* attempt(
   const recheck = () => abstraction.recheck(hasGrown => templates.stepsUnchanged(hasGrown))
   for (const _ of localStates.computeFixpoint()) {
     charge(1)
-    // An early recheck is cheap, because few steps are logged yet.
+    // An early recheck is cheap, because there are few cached steps to repeat.
     if (abstraction.needsRecheck) recheck()
     yield* yieldAndCheckLimit(enough)
   }

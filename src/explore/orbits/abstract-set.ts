@@ -79,7 +79,7 @@ export interface AbstractedField {
 
 export type EnumSet = SortedSet<Value>
 
-/** A place in a local state that holds a placeholder: one abstracted field in the record of one peer. */
+/** A place in a local state that holds a placeholder (a marker instead of the value): one abstracted field in one peer's record. */
 export interface AbstractSlot {
   readonly field: AbstractedField
   readonly node: NodeId

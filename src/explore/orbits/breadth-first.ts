@@ -27,7 +27,7 @@ export function traceOf(finding: Finding): ConcreteTrace | undefined {
 /**
  * `shortest` finds one shortest counterexample for each property. `patterns` keeps checking a violated invariant, and
  * reports the first counterexample that it meets for each pattern of actions (see `patternOf`). It does not expand a
- * state that violates a wanted invariant.
+ * state that violates a `wanted` invariant, which is one that the caller seeks a counterexample to.
  */
 export type SearchMode = 'shortest' | 'patterns'
 
@@ -277,11 +277,11 @@ export class OrbitSearch {
   #violates(property: string, { parts, first, initialBreach, steps }: ConcreteTrace): boolean {
     const { properties, antecedents, bounds } = this.#space.model
     const last = steps.at(-1)
-    const rulingIn = (one: ClosedProperty) => propertyValueOf(() => one.evaluate(viewOf(parts, last?.next ?? first)))
+    const valueAtEnd = (one: ClosedProperty) => propertyValueOf(() => one.evaluate(viewOf(parts, last?.next ?? first)))
     const invariant = properties.find(one => one.name === property && one.temporal === 'always')
-    if (invariant) return rulingIn(invariant) !== true
+    if (invariant) return valueAtEnd(invariant) !== true
     const others = [...properties, ...antecedents, ...bounds].filter(one => one.name === property)
-    if (others.some(one => typeof rulingIn(one) === 'string')) return true
+    if (others.some(one => typeof valueAtEnd(one) === 'string')) return true
     return (last?.breach ?? initialBreach) !== undefined || property === 'unhandled'
   }
 

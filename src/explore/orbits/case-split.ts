@@ -19,7 +19,7 @@ type Restore = (after: readonly MachineState[]) => readonly MachineState[]
  * Evaluates a step for all values of the placeholders in `state`, by lazy case splitting. `run` first sees an
  * `AbstractSet` for each placeholder with several values. When it asks an ambiguous query, it is aborted and repeated
  * for each value of that slot. `run` returns a function that builds the result, given a `Restore`. The caller must
- * itself force any abstract set that escapes elsewhere than into the restored state.
+ * itself read, and so split on, any abstract set that escapes elsewhere than into the restored state.
  *
  * If all cases give the same result (compared by `resultKey`) once the placeholders are restored, the splits were
  * irrelevant and that one result is returned. Otherwise each case has a result, in which the assumed values stay

@@ -1,7 +1,7 @@
 import { mix } from '../tables/packing.ts'
 /**
- * A set of interchangeable nodes: they have the same template, block and ring status, and every other node has them in
- * one bucket. Only the size of the set is part of the state's encoding.
+ * A set of interchangeable nodes: they have the same label (template, block and ring status), and no other node's local state
+ * tells them apart. Only the size of the set is part of the state's encoding.
  */
 export interface Group {
   /** An id of `Templates`. Code that builds a quotient of a state puts the id of an equivalence class here. */

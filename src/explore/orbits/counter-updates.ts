@@ -157,7 +157,7 @@ export function restrictTo(
 
 /**
  * Replaces the groups at the indices `ring` by the groups of an outcome, and records the event. Nodes outside the ring
- * have taken no step, so they keep their buckets for the members. The members' buckets for them follow `outsiders`.
+ * have taken no step, so they keep their buckets for the members. `RingGroup.outsiders` gives the members' new buckets for them.
  */
 export function applyOutcome(
   { counters, events, budgets }: Draft,

@@ -124,7 +124,7 @@ function withRanks({ blocks, neighbour, ...action }: ConcreteAction, ranks: read
 
 /**
  * Resolves `anywhere` in each change of the network. The path is walked backwards, and a node that is down is put into
- * the block of the neighbour beside which it is needed later.
+ * the block of the `Action.neighbour` of the later restart or split that involves it.
  */
 function placeDownNodes(actions: readonly ConcreteAction[]): ConcreteAction[] {
   const neighbours = new Map<number, number>()

@@ -15,8 +15,8 @@ export class AbstractionRefined extends Error {}
  * separately.
  *
  * The abstraction is sound because a step from an abstract state is evaluated for every value of the domain
- * (`forAllValues`). If the value changes a result that must be unique, `refine` makes the domain concrete and restarts
- * the search. When a domain grows, `recheck` repeats the cached steps, and restarts the search if a result changes.
+ * (`forAllValues`). If the value changes a result that must be unique, `refine` makes the domain concrete (stores real values) and
+ * restarts the search. When a domain grows, `recheck` repeats the cached steps, and restarts the search if a result changes.
  * This object survives restarts. Domains are bounded, and both they and the set of concrete domains only grow, so the
  * restarts terminate.
  */

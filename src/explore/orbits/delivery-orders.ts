@@ -48,7 +48,7 @@ interface ConfluentResult {
  * the same local state and have the same effect on the monitors.
  *
  * Each total order of the ring induces one of these orders at each member. So if all members are confluent and none
- * replies, the ring has one outcome, and no interleaving of the whole ring needs to be explored. The test is cheap,
+ * replies (multicasts on a delivery), the ring has one outcome, and its interleavings need not be explored. The test is cheap,
  * because senders with equal bucket and queue are only counted, and its memoised results are shared between rings.
  */
 export class DeliveryOrders {

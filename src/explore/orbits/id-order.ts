@@ -47,7 +47,7 @@ export class IdChoices {
           if (kind === 'assign' && field === idOrderUse.field) this.#sites.add(i)
   }
 
-  /** Wraps an observer of sites, so that it also records the choices. */
+  /** Wraps the callback that machines call at each site (a condition or an assignment), so that it also records the choices. */
   intercept(sites: Sites): Sites {
     const { machine: chooser } = this.#idOrderUse ?? {}
     if (chooser === undefined) return sites

@@ -70,8 +70,8 @@ export class MembershipChanges {
   }
 
   /**
-   * Forms a ring of the nodes that are up in a block. The results are the completed rings and, if the `abandoned`
-   * budget allows it, the rings that stay open so that a later action can interrupt them.
+   * Forms a ring of the nodes that are up in a block. The results are the completed rings and, if the budget of
+   * interrupted membership changes (`abandoned`) allows it, the rings that stay open so that a later action can interrupt them.
    */
   form(draft: Draft, block: number): readonly Draft[] {
     const budgets = afterSpending(draft.budgets, budgetIndex.abandoned)

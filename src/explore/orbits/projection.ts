@@ -34,7 +34,7 @@ function readsWholeField(machine: AnyMachine, { machine: owner, name, own }: Fie
   return owner === machine.name && !(own !== undefined && recordFieldShape(machine, name, own))
 }
 
-/** Describes the reads that concern only one field of the node's own record in a map of records. */
+/** Describes the reads that concern only one field (`own`) of the node's own record in a map of records. */
 function ownEntries(machine: AnyMachine, state: MachineState, self: NodeId, reads: readonly FieldRead[]): string[] {
   return reads.flatMap(({ machine: owner, name, own }) => {
     if (owner !== machine.name || own === undefined || !recordFieldShape(machine, name, own)) return []

@@ -28,7 +28,7 @@ export interface ConcreteAction extends Omit<Action, 'blocksOf'> {
   readonly blocks?: readonly number[]
 }
 
-/** An open ring: its members, and for each whether it has installed the view. */
+/** An open ring: its members, and for each whether it has installed the view (`there`). */
 type InstalledRing = Pick<OpenRing, 'members' | 'there'>
 
 /** Executes actions on concrete nodes, without any reduction. */
@@ -172,6 +172,7 @@ export class Replayer {
     return openText(members, absent, node => this.#id(node))
   }
 
+  /** Replays an interrupted ring. Each component receives all messages (`full`), then only its members' (`own`), then none (`over`). */
   #interrupt({ members, order, components = [] }: RingEvent): string {
     const { views } = this.#parts.model.world
     const componentOf = (node: number) => components.findIndex(one => one.includes(node))

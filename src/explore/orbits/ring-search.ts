@@ -58,8 +58,8 @@ export class RingSearch {
 
   /**
    * Advances each confluent group to its result and marks it as resolved. Its queue stays, for the other groups to
-   * receive. This is sound only while no member replies to a delivery, because a reply is a message that the confluence
-   * test did not consider; `#search` checks that.
+   * receive. This is sound only while no member replies (multicasts on a delivery), because the confluence
+   * test did not consider that message; `#search` checks that.
    */
   #resolveConfluent(state: RingState): RingState {
     const { groups, relation, monitors } = state
@@ -105,7 +105,7 @@ export class RingSearch {
 
   /**
    * Returns the pending messages of each group: its queue, then the alternatives for what it sends in a pending turn.
-   * Returns `undefined` if a reply, a breach or a peer's empty turn may precede such a turn.
+   * Returns `undefined` if a reply, a breach or a peer's turn that sends nothing may precede such a turn.
    */
   #pendingSequences(state: RingState): readonly Sequence[] | undefined {
     const { groups } = state

@@ -5,14 +5,14 @@ import { ownTurn, type Senders, type Sequence } from './delivery-orders.ts'
 
 /**
  * A group of members during the deliveries of a ring. Here `block` is the index of the group that they belonged to when
- * the deliveries began, and `nodes` holds their positions in the ring.
+ * the deliveries began, and `nodes` holds their positions, which number the members group by group (not in token order).
  */
 export interface RingGroup extends Group {
   /** The payloads that each of these nodes has multicast and that are not delivered yet, oldest first. */
   readonly queue: readonly number[]
   /** These nodes have not taken their turn yet. */
   readonly awaitsTurn: boolean
-  /** Maps each bucket of the initial template to the bucket that its nodes outside the ring are in now, or to -1. */
+  /** Maps each bucket of the initial template to the bucket that its nodes outside the ring are in now, or to -1 if there are none. */
   readonly outsiders: readonly number[]
   /**
    * All remaining delivery orders give these nodes the same result, and `template` already is that result. Later

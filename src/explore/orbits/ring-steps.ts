@@ -14,7 +14,7 @@ export interface RingFailure {
   readonly order: RingOrder
 }
 
-/** The two transitions within a ring: a member takes its turn, or a message is delivered. */
+/** The two transitions within a ring: a member takes its turn, or a message is delivered. See `BucketShift` for `named`. */
 export class RingSteps {
   readonly #templates: Templates
 

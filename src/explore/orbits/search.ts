@@ -52,8 +52,8 @@ export { traceOf } from './breadth-first.ts'
 
 /**
  * Checks a model like the full search `exploring`, but on orbits. It finds every property that the full search finds
- * violated, with a counterexample that is no longer. Its counts refer to the stored states. In mode `shortest` it stops
- * once it has a violation and every `wanted` property is violated. It restarts whenever the data abstraction is
+ * violated, with a counterexample that is no longer. The report counts orbits, not concrete states. In mode `shortest` it stops
+ * once it has a violation and every property named in `wanted` is violated. It restarts whenever the data abstraction is
  * refined. Throws `NotSymmetric` if a step turns out to distinguish nodes; the caller can then use the full search.
  */
 export function* exploringOrbits(

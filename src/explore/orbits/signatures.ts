@@ -4,7 +4,7 @@ import { key, type List, type Rec, type SortedMap, type SortedSet, type Value } 
 import { containsNodeIds } from '../../lang/asymmetry.ts'
 import { sketched } from '../reduce/renaming.ts'
 
-/** Receives one fact that a state holds about a node. The fact names no node, unless its value is not separable. */
+/** Receives one fact that a state holds about a node. The fact names no node, unless its value fails `isSeparable`. */
 type VisitFact = (node: NodeId, fact: string) => void
 
 /**
@@ -50,6 +50,7 @@ export function anonymousText(machine: AnyMachine, state: MachineState, includes
   return `${includes('phase') ? (state.phase ?? '') : ''} ${fields.join()} ${timers}`
 }
 
+/** Selects variables by name. The names `armed` and `phase` select the machine's armed timers and its phase. */
 type FieldFilter = (field: string) => boolean
 
 function visitFacts(shape: Shape, value: Value, path: string, visit: VisitFact): void {

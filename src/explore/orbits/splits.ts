@@ -13,8 +13,8 @@ interface Divisible {
 }
 
 /**
- * A split of the network. `counts[g]` nodes of group `g` move to block `leave`, and the others to `stay` of their
- * block.
+ * A split of the network. `counts[g]` nodes of group `g` move to block `leave`, and the others move from their block `b` to
+ * `stay(b)`.
  */
 export interface Split {
   readonly counts: readonly number[]

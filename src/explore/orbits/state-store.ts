@@ -106,7 +106,7 @@ export class StateStore {
   /**
    * Returns the number of a stored state that stands for `state`, and adds it if there is none. `levelStart` is the
    * number of the first state at the same depth. A state with a final ring is also represented by a bisimilar state
-   * with the same `pattern`.
+   * with the same `pattern`, which lists the kinds of action on its path (see `SearchMode`).
    */
   add(state: Orbit, parent: number, action: number, levelStart: number, actionKind: number, pattern = ''): number {
     const { counters } = this.canonical(state)
@@ -150,8 +150,8 @@ export class StateStore {
   }
 
   /**
-   * Returns the canonical representative of a state. The nodes keep their indices, so a caller can follow them.
-   * `onDropped` receives each redundant constraint that is removed from the id order.
+   * Returns the canonical representative of a state, abstracted as between rings even if a ring is open. The nodes keep their
+   * indices, so a caller can follow them. `onDropped` receives each redundant constraint that is removed from the id order.
    */
   canonical(state: Orbit, onDropped?: (constraint: DroppedConstraint) => void): Orbit {
     const { groups, relation } = betweenRings(this.templates, state.counters)

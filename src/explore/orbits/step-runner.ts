@@ -96,7 +96,7 @@ export class StepRunner {
     })
   }
 
-  /** Tests whether the chosen node of a local state is `openChoice`. */
+  /** Tests whether the chosen node of a local state, which is the value of the field of `IdOrderUse`, is `openChoice`. */
   hasOpenChoice(node: number, local: number): boolean {
     return this.#chosenIn(node, local) === openChoice
   }
@@ -166,7 +166,7 @@ export class StepRunner {
     }
     const inputId = locals.input(inputUnder(renaming))
     const input = locals.inputs.at(inputId)
-    // An idle command is not enabled, so a placeholder that decides whether it is idle affects the result.
+    // A command that every machine refuses or ignores is idle and not enabled, so a placeholder that decides this affects the result.
     const isCommand = this.#parts.operated[renamedNode]?.includes(inputId) === true
     const { machines } = own.node.stack
     this.#choices.take()

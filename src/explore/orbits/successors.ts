@@ -156,6 +156,7 @@ export class Successors {
   ): boolean {
     const step = ifOrderDecided(() => this.#templates.take((state.counters.groups[g] as Group).template, input))
     if (!step) return false
+    // An idle input, which every machine refuses or ignores, is not enabled.
     if (step.outcome.idle && !step.outcome.unhandled) return true
     const { counters, node, at } = isolateNode(state.counters, g)
     const taken = { ...action, node }

@@ -41,7 +41,7 @@ export function symmetryOf(
 
 /**
  * Checks that the machines use the order of ids in one way only: they assign the lowest (or highest) of a set of nodes
- * to one field, and only test that field. All nodes must then form one role, so that any assignment of ids is possible.
+ * to one field, and never pass its value on. All nodes must then form one role, so that any assignment of ids is possible.
  */
 function idOrderUseOf(
   machines: readonly TMachine[],

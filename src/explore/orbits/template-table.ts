@@ -45,7 +45,7 @@ export class TemplateTable {
 
   /**
    * Returns the template of a local state of the role's first node, and the bucket in it of each node of that state.
-   * `leader` is a node index, or -1.
+   * `leader` is a node index, or -1. The leader's signature is marked with `!`, so that it gets a bucket of its own.
    *
    * Variables outside the cone of influence are reset, and the peers of each role are renamed in the order of their
    * signatures. Peers with equal signatures are interchangeable, so the result does not depend on how ties are broken.

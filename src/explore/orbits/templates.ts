@@ -335,7 +335,7 @@ export class Templates {
     return { next, ...this.#shift(id, bucketOf, isNamed), outcome, sent }
   }
 
-  /** Computes the new bucket of the named and the unnamed nodes of each old bucket. */
+  /** Computes, for each old bucket, the new bucket of the nodes that the input names, such as its sender, and that of the others. */
   #shift(id: number, bucketOf: Int8Array, isNamed: (node: number) => boolean): Pick<BucketShift, 'unnamed' | 'named'> {
     const { buckets } = this.at(id)
     const unnamed = new Int8Array(buckets.length).fill(-1)
