@@ -39,5 +39,5 @@ export function distinctSteps(steps: readonly LocalStep[]): readonly LocalStep[]
 }
 
 function stepText({ next, unnamed, named, sent, outcome }: LocalStep): string {
-  return `${next} ${unnamed} ${named} ${sent} ${outcome.emitted.map(key)} ${outcome.breach}`
+  return `${next} ${unnamed} ${named} ${sent} ${outcome.emitted.map(key)} ${outcome.breach} ${outcome.idle}`
 }
