@@ -69,7 +69,7 @@ type Client = { group: text, pid: int, membership: Membership }
 /// A message being reassembled: its parts so far, their size, and the clients that were members at its first fragment.
 type Fragments = { parts: list<text>, bytes: int, clients: set<int> }
 
-/// The largest message that a client hands in: libcpg's buffer is of 1 MiB, of which 1 KiB is for heads.
+/// The largest message that a client hands in: libcpg's buffer holds 1 MiB, of which 1 KiB is for headers.
 const largest: int = 1_047_552
 /// No message that comes in fragments is larger; a longer one is dropped.
 const largestWhole: int = 16_777_216
@@ -279,7 +279,7 @@ machine Cpg {
     emit CpgDeliver(clients: members, group: group, node: node, pid: pid, parts: parts)
   }
 
-  /// Reassembles a message. A client that joined after the first fragment does not receive it.
+  /// Reassembles a message, except for clients that joined after its first fragment. `GroupFragment` is a decoded `GroupFragmentOf`.
   routine collect(who: Process, place: FragmentPosition, body: text, bytes: int) {
     if who.node == self { owed := max(0, owed - bytes - overhead) }
     when who in processes else "the sender is not in the group"
@@ -317,7 +317,7 @@ machine Cpg {
     synchronised := false
   }
 
-  /// Multicasts the nodes that this node lost, for the others' logs, and then its own processes.
+  /// Multicasts the nodes that this node lost, for the others' logs, and then its own processes. The service id of CPG is 2.
   on Turn(service) {
     when config.enabled and service == 2 else "another service has its turn"
     emit Multicast(payload: Downlist(before: size(settled), left: settled - along))

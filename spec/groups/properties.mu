@@ -1,4 +1,4 @@
-/// The invariants of virtual synchrony, as monitors.
+/// Numbers and monitors the invariants of virtual synchrony. `groups/view-filter` defines *dirty*, *company*, *part* and *lineage*.
 ///
 /// - VS1: all processes that continue into a view come from one view, through the same rings (`oneOrigin`).
 /// - VS2: a view id names one view, and a process installs views in rising order (`oneView`, `rises`).
@@ -7,10 +7,10 @@
 /// - VS4: only a clean process joins, and an evicted one restarts first (`joinedClean`, `evictedForGood`; in models `itself`,
 ///   `staysOut`).
 /// - VS5: views are installed only with quorum, and each continues the latest one (`primary`, `overlaps`, `advances`, `fromTheLast`).
-/// - VS6: messages flow only while a view is open, and none is lost silently (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models
-///   `nothingLost`).
+/// - VS6: messages flow only while a view is open (installed, with no ring change, block or eviction since), and none is lost silently
+///   (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`).
 /// - VS7, VS8: a process sees all membership events in one order, even if quorum is reported separately (`oneView`, `inOrder`).
-/// - VS9: if one node considers another foreign, the reverse holds too (`symmetric`).
+/// - VS9: if one node considers another foreign (dirty, and in another part), the reverse holds too (`symmetric`).
 
 use totem/types: Stamp, ViewId, View
 use groups/view-filter-messages: Position, FilterSend, FilterTransitional, ToGroup, RejoinWithState, Restarted,
@@ -40,6 +40,7 @@ monitor Synchrony {
     dirty: map<Member, ViewId> = {}
     evicted: map<Member, ViewId> = {}
     received: map<Node, list<Message>> = {}
+    /// The messages that were received in the old view, for each change from one view to another.
     closed: map<Step, list<Message>> = {}
   }
 
@@ -152,7 +153,7 @@ monitor Synchrony {
   }
 }
 
-/// VS5: one lineage continues at a time, always from its latest view. This holds only in models where no node lags behind.
+/// VS5: one lineage continues at a time, always from its latest view. This holds only in models whose exchanges always complete.
 monitor Lineages {
   state {
     top: ViewId? = None

@@ -1,5 +1,6 @@
 /// The part of `ViewFilter` that computes the outcome of an exchange. The outcome depends only on messages delivered in the ring's
-/// total order, so all members reach the same one.
+/// total order, so all members reach the same one. A *dirty* process has state, and its *company* is the nodes that were with it in every
+/// ring since its view. `at` identifies the exchange, and `named` is the node that an administrator or fencer chose to continue.
 
 use totem/types: Stamp, ViewId, View, Memory
 use groups/view-filter-messages: Outcome, Cause, later
@@ -48,6 +49,7 @@ part of ViewFilter {
         Some(m) => isLaterThan(m.view, latest(part))
       }
 
+  /// The parts that are not behind, and have a member whose every ring since its view was quorate.
   fn steadyParts(): set<Node> =
     { n for n in parts() where not isBehind(n) and exists m in partOf(n): reports[m].steady }
 
@@ -60,7 +62,7 @@ part of ViewFilter {
       else None
   }
 
-  /// The absent members of the latest view that any member remembers. A node that is present without state has been reset.
+  /// The absent members of the latest view that any member remembers. Unless quorum is unique, they may still be running it.
   fn missing(): set<Node> {
     var last: Memory? = None
     for r in values(reports) {

@@ -1,4 +1,5 @@
 /// The types and signals of `ViewFilter`. The messages that filters exchange are declared in `totem/types`.
+/// `groups/view-filter` describes the *exchange* of reports, and defines *dirty* (having state), *part* and *lineage*.
 
 use totem/types: Ring, Stamp, ViewId, View, GroupMessage
 
@@ -58,7 +59,7 @@ type Event =
   | Blocks(reason: Reason)
   | Evicts(view: View, cause: Cause)
 type Position = { at: Stamp, position: int }
-/// To the process: a membership event, numbered in one order across all sources.
+/// To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
 signal Published(position: Position, event: Event)
 /// For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
 signal ExchangeDecided as "Judged"(at: Stamp, foreign: set<Node>)

@@ -82,9 +82,11 @@ machine Evs {
   }
 
   state {
+    /// The ring that this node last committed to, whether or not it was installed.
     ring: Ring = Ring(rep: self, seq: 0)
     /// The last installed ring. It and `members` are kept through any number of interrupted membership changes.
     oldRing: Ring = Ring(rep: self, seq: 0)
+    /// Commit has copied `ring` to `oldRing`, and must not do so again before a ring is installed.
     oldSaved: bool = false
     members: set<Node> = {}
     /// The highest ring sequence number that this node has seen.
@@ -135,13 +137,14 @@ machine Evs {
     joining: list<Node> = []
   }
   state in Commit, Recovery {
-    /// The values of `aru` and `high` when this node left the old ring.
+    /// The values of `aru` and `high` when this node left the old ring, and whether it has all of that ring's messages.
     oldAru: int = 0
     oldHigh: int = 0
     received: bool = true
   }
   state in Recovery {
     entries: list<Entry> = []
+    /// This node, as representative, has sent the new ring's first regular token.
     originated: bool = false
     /// The new ring's messages, which Recovery keeps apart from `store`, and the old ring's messages that are still to be
     /// retransmitted.
@@ -276,7 +279,7 @@ machine Evs {
     send Mcast(of: m) to config.peers
   }
 
-  /// Appends this node's retransmission requests to the token's. It waits `missCount` visits, since a message may only be late.
+  /// Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
   routine requestMissing(missing: list<RetransmitRequest>, last: int): list<RetransmitRequest> {
     var asked = missing
     for seq in [s for s in aru + 1 .. last where not hasMessage(s)] {

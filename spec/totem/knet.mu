@@ -27,17 +27,18 @@ type LinkMode = Passive | Active | RoundRobin
 /// The reason for discarding a frame.
 type Discard = Duplicate | StalePong | Unreachable
 
-/// Down: send a message to these peers. `Carry` answers with its sequence number and paths.
+/// Down: send a message to these peers. `Carry` answers with its sequence number, its paths and the peers that need udpu instead.
 signal Submit(receivers: set<Node>)
 signal Carry(seq: int, paths: list<Path>, overUdpu: set<Node>)
 /// Up: a whole message. It is `Accepted` or `Discarded`.
 signal GotData(path: Path, seq: int)
 signal Accepted
 signal Discarded(reason: Discard)
-/// Up: a message without a knet frame. Earlier releases of Muster send these regardless of their configuration.
+/// Up: a udpu message, which has no knet frame. Earlier releases of Muster send these regardless of their configuration.
 signal GotUdpu(peer: Node)
 
 /// `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
+/// `timed` marks a ping that a timer caused, as opposed to one that follows every `stride` messages.
 signal SendPing(path: Path, stamp: int, seq: int, timed: bool)
 signal GotPing(path: Path, stamp: int, seq: int)
 signal SendPong(path: Path, stamp: int)
@@ -109,6 +110,7 @@ machine Links {
   require 2 * config.stride < config.numbers else "stride must be less than half of the sequence number range"
 
   durable {
+    /// The stamp of the last ping. It counts pings, not time.
     clock: int = config.epoch
   }
   state {
@@ -136,7 +138,7 @@ machine Links {
   fn linksTo(peer: Node): list<int> = get(usable, peer) ?? []
   fn isUp(path: Path): bool = path.link in linksTo(path.peer)
   fn isConfigured(path: Path): bool = path.peer in config.peers and path.link in config.links
-  /// Sorts links by descending priority, then by ascending number.
+  /// Sorts links by descending priority, then by ascending number. Link numbers are below 8.
   fn ranked(links: list<int>): list<int> = [link for link in links by link - 8 * config.links[link].priority]
 
   on start {

@@ -21,7 +21,7 @@ signal Turn(service: int)
 signal SyncTurn as "Speak"
 /// Up: every member has finished this service's turn, so the service applies the state that it received.
 signal Activate(service: int)
-/// Down: on this ring, the service's turn must not end before its `Release`. A service may emit this before or during its turn.
+/// Down: on this ring, the service's turn must not end before its `Release`. It has effect only until the service has handled `Turn`.
 signal Hold(service: int)
 signal Release(service: int)
 /// Internal: the service has queued the messages of its turn.
@@ -29,6 +29,7 @@ signal TurnQueued as "Said"
 
 machine Sync {
   config {
+    /// The ids of this node's services, as in corosync: 2 is CPG, and 5 is votequorum.
     services: set<int> = { 5 }
   }
   phases Idle, Building, Turning

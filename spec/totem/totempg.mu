@@ -53,7 +53,7 @@ machine Totempg {
   state {
     /// The number of the last packet that ended in an incomplete message: 1 to 255.
     fragment: int = 0
-    /// The partly received messages, by sender. Those received during service synchronisation are kept separately.
+    /// The partly received messages, by sender (the open packet is `last`). Those received during synchronisation are kept separately.
     open: map<Node, Assembly> = {}
     openDuringSync as "openThen": map<Node, Assembly> = {}
     synchronising: bool = true
@@ -124,7 +124,7 @@ machine Totempg {
   }
 
   /// Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
-  /// the sender's next packets too, until one has a `goesOn` of at most 1.
+  /// the sender's next packets too, up to one whose `goesOn` is at most 1 (corosync's rule). A packet that continues nothing is accepted.
   routine assemble(peer: Node, pieces: list<Bytes>, goesOn: int, continues: int) {
     let known = get(if synchronising then openDuringSync else open, peer)
     // A sender that restarted in the middle of a message may be a member of both rings, and never sends the rest.

@@ -4,6 +4,7 @@
 type Ring = { rep: Node, seq: int }
 
 /// Flags of a votequorum nodeinfo message. The device flags describe the sender's own connection to the quorum device.
+/// `First` means that the sender has not shared a ring with another node since it started.
 type Flag =
   | Quorate
   | Leaving
@@ -29,7 +30,7 @@ type FragmentPosition as "FragmentPlace" = FirstFragment | NextFragment | LastFr
 /// A position in the total order of membership events: the ring, and the state exchange within it. A process may join or leave without
 /// a new ring.
 type Stamp = { ring: Ring, round: int }
-/// Identifies a view uniquely. It contains no clock time.
+/// Identifies a view uniquely. `lineage` is the stamp of the first view with this state, and `generation` counts the views from there.
 type ViewId = { lineage: Stamp, generation: int }
 /// A view lists its members with their incarnations. A node that left and returned between two views is in both `joined` and `left`.
 type View = { id: ViewId, members: map<Node, int>, joined: set<Node>, left: set<Node> }
@@ -41,7 +42,8 @@ type Standing = Clean | Active | Evicted | Left
 /// The latest view that a node was asked to store, and whether that view included the node.
 type Memory = { view: ViewId, members: set<Node>, included: bool }
 
-/// A node's report in a state exchange. The outcome of the exchange depends on these reports alone.
+/// A node's report in a state exchange. The outcome of the exchange depends on these reports alone. `company` holds the nodes that were
+/// with it in every ring since its view was installed, and `steady` means that all those rings were quorate.
 type Report = {
   at: Stamp,
   incarnation: int,
@@ -54,7 +56,7 @@ type Report = {
 }
 
 /// The messages that view filters exchange in the ring's order. The body of an application's message is bytes, one character below
-/// U+0100 for each.
+/// U+0100 for each. `Ready` confirms that the next view is stored, `Named` chooses the part that continues, and `Enters` adds a process.
 type GroupMessage =
   | State(report: Report)
   | Ready(at: Stamp)
@@ -75,8 +77,8 @@ type GroupMessage =
 ///   sender shuts down).
 /// - Models: `Note`, a numbered test message.
 ///
-/// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
-/// numbers these cases, so new ones go last.
+/// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
+/// (nodes outside the ring) numbers these cases, so new ones go last.
 type Payload =
   | NodeInfo(about: Node?, votes: int, expected: int, flags: set<Flag>)
   | Reconfigure(about: Node?, change: Change)
@@ -113,7 +115,7 @@ type Body =
 /// A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
 type SequencedMessage as "Mcasted" = { ring: Ring, seq: int, ordinal: int, from: Node, safe: bool, body: Body }
 
-// ------------------------------------------------------------------ between the ring and the groups above it
+// ------------------------------------------------------------------ between the ring and the packing layer (totempg)
 
 /// Down: multicast this body to all members, including this node. `urgent` marks a message of service synchronisation, and all other
 /// messages wait for `SyncDone`. The caller sets it, because the ring layer may already be on a later ring.
@@ -130,7 +132,7 @@ signal SyncDone(ring: Ring)
 /// Down: the node is about to stop; its peers need not wait for a timeout.
 signal Leave
 
-// ------------------------------------------------------------------ between the groups and the services
+// ------------------------------------------------------------------ between the packing layer and the services
 
 /// Down: multicast this payload to all members, including this node, in total order.
 signal Multicast(payload: Payload)

@@ -1,4 +1,5 @@
 /// The part of `Votequorum` that serves a quorum device (corosync-qdevice): registration, polls, master_wins and the poll timeout.
+/// `synchronised()` means that the node runs with `Sync`, where votequorum is service 5. `operable` means that the options allow a device.
 
 use totem/types: Multicast
 use totem/sync: Hold, Release

@@ -3,6 +3,7 @@
 use votequorum/messages: NodeRecord, NodeState, RingQuorum, GetQuorum, VotesReported, GetInfo, Info, NoInfo, votesOf
 
 part of Votequorum {
+  /// During a synchronisation, the votes are those of the last activated ring (`concludedVotes`), and `undecided` is the new ring.
   on GetQuorum {
     report()
     emit VotesReported(

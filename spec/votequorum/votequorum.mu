@@ -45,11 +45,13 @@ machine Votequorum {
     waitForAll: bool? = None
     tieBreaker: TieBreaker = Off
     lastManStanding: bool = false
+    /// quorum.last_man_standing_window.
     window: duration = 10s
     allowDownscale: bool = false
     expectedVotesTracking: bool = false
     device: Device? = None
     promises: Promises = Manual
+    /// Selects when the node sends its `NodeInfo` on a new ring. With `Synchronised` it waits for the turn of votequorum, service 5.
     speaking: Speaking = AtOnce
     /// For models: assumes that a registered device always polls in time.
     steadyDevice: bool = false
@@ -90,6 +92,7 @@ machine Votequorum {
     previous: set<Node> = {}
     quorum: int = 0
     quorate: bool = false
+    /// wait_for_all withholds quorum until all expected votes are present.
     waiting: bool = waitsWith(config.twoNode)
     /// With a tie-breaker, the lowest and the highest member when the votes last reached quorum.
     lowest: Node? = None
@@ -98,14 +101,14 @@ machine Votequorum {
     lastManActive as "standing": bool = config.lastManStanding
     /// The expected votes as last configured. allow_downscale does not go below them.
     floor: int = expectedOf(given())
-    /// True between the installation of a ring and its activation.
+    /// True between the installation of a ring and its activation. Without `Sync`, `heard` holds the members whose `NodeInfo` has arrived.
     syncing: bool = false
     heard: set<Node> = {}
     /// While `syncing`, the final state of the last active ring. `concluded` is only copied and emitted, never passed through a
-    /// function. That keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+    /// function. That keeps it and `ring` outside the cone of influence, so the model checker can drop both from its states.
     concluded: RingQuorum = RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)
     concludedVotes: VoteCount? = None
-    /// The state of the quorum device. A reload with conflicting options clears `operable`.
+    /// The state of the quorum device. `registering` is the name of a pending registration. A conflicting reload clears `operable`.
     deviceVotes: int = votesOfDevice(given()) ?? 0
     deviceName: text? = None
     registering: text? = None

@@ -29,7 +29,7 @@ type Entry = { oldRing: Ring, aru: int, delivered: int, received: bool }
 /// The regular token. `seq` is the highest sequence number assigned. `aru` starts at -1, below every sequence number, and `aruBy` is
 /// the member that set it below `seq`. `missing` lists the retransmission requests. `fcc` (flow control count) counts the messages
 /// sent in the last rotation, and `backlog` those still queued. `moreOld` is corosync's `retrans_flg`: a member still has messages of
-/// an old ring to retransmit.
+/// an old ring to retransmit. `hop` is corosync's `token_seq`, which rises each time that the token is forwarded.
 message Token(
   ring: Ring,
   seq: int,

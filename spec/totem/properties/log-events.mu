@@ -22,7 +22,7 @@ signal LogStart
 signal LogGap
 /// Votes, or options, change while the cluster runs.
 signal LogVotesChange
-/// The node has loaded its stored ring sequence number, and logs it as the id of its initial ring.
+/// The node has loaded its stored ring sequence number, and logs it as the id of its initial ring. `LogStored` writes a new number.
 signal LogLoaded(ring: Ring)
 signal LogStored(seq: int)
 /// A phase of ring formation begins. A cause that has no name here is None.
@@ -33,6 +33,7 @@ signal LogOperational
 /// The token, or consensus, was lost in this phase.
 signal LogLost(place: LogPhase)
 /// The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
+/// `place` is the member's index in its list, from 0.
 signal LogTransitional(place: int, member: Node)
 signal LogPosition(place: int, member: Node)
 signal LogPrevious(ring: Ring)
@@ -40,6 +41,7 @@ signal LogPrevious(ring: Ring)
 signal LogFormed(ring: Ring, joined: set<Node>?, left: set<Node>?)
 /// A ring is installed by corosync 2, which names rings by an address. `rep` is then no node id, but all members log the same value.
 signal LogFormedByAddress(ring: Ring, joined: set<Node>?, left: set<Node>?)
+/// A member's leave message arrived (`LogLeaveHeard`), or members left the ring without one (`LogLeaveMissed`).
 signal LogLeaveHeard(member: Node)
 signal LogLeaveMissed(failed: set<Node>)
 /// The membership that the services synchronise with, and its difference from the last synchronised one.

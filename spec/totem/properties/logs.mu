@@ -1,6 +1,6 @@
 /// Properties that the logs of every correct run of Totem and votequorum satisfy. They cover the lines that corosync 3.1 writes about
 /// ring formation and quorum. `totem/properties/log-events` declares a signal for each kind of line, and `totem/properties/log-state`
-/// the records that the monitor keeps.
+/// the records that the monitor keeps. It explains the fields of a node's record, which is `n` below, and of a ring's, which is `m`.
 ///
 /// A log shows less than a capture. Without `debug` it has the rings, the nodes that joined and left, and the quorum decisions. With
 /// `debug` it also has each phase of ring formation. The monitor checks each line against the earlier lines of the same log, and
@@ -29,6 +29,7 @@ monitor LogLaws {
     /// Whether the options fix a lower bound on the votes of a quorate node, and an upper bound on those of an inquorate one.
     countsLeast: bool = false
     countsMost: bool = false
+    /// `pair` means that two_node is set, and `halves` that auto_tie_breaker is, so that half of the votes may suffice.
     pair: bool = false
     halves: bool = false
     /// The options allow members of one ring to reach different quorum decisions.

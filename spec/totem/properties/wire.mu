@@ -53,7 +53,7 @@ type ObservedRing as "Watched" = {
 
 fn isOld(m: SequencedMessage): bool = m.body is Old(_)
 
-/// Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order.
+/// Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order. A commit token starts at hop 1.
 fn turnOf(members: list<Node>, hop: int): Node = members[hop mod size(members)]
 
 fn sameEntry(a: Entry, b: Entry): bool = a.oldRing == b.oldRing and a.aru == b.aru and a.delivered == b.delivered
@@ -103,6 +103,7 @@ monitor WireLaws {
       Some(p) => if w.members != [] then Some(turnOf(w.members, w.top + 1)) else p.dest
     }
   }
+  /// Returns the `seq` of the token of this hop, or -1 if that token is unknown.
   fn countOf(w: ObservedRing, hop: int): int {
     let given = get(w.tokens, hop)
     return match given {
@@ -158,6 +159,7 @@ monitor WireLaws {
       Some(p) => p.token == token and p.sender == node
     }
   }
+  /// Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones.
   fn inLine(w: ObservedRing, token: Token): bool {
     if token.hop > w.top { return countOf(w, w.top) <= token.seq }
     return forall h, p in w.tokens: if h < token.hop then p.token.seq <= token.seq else p.token.seq >= token.seq
