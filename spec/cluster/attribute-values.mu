@@ -21,8 +21,8 @@ type AttributeUpdate = {
   dampen: duration? = None
 }
 
-/// A member's own attributes, as it reports them on a new ring. `since` is the sequence number of the ring on which they began, and
-/// identifies the node's incarnation. `fenced` gives, for each fenced node, the last ring on which it was seen before the fencing.
+/// A member's own attributes, as it reports them on a new ring. `since` identifies its incarnation: the sequence number of its first ring
+/// with other nodes since it started or returned from fencing. `fenced` gives each fenced node's last ring before the fencing.
 type AttributeSnapshot = { since: int, attributes: map<text, NodeAttribute>, fenced: map<Node, int> }
 
 fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {

@@ -66,7 +66,7 @@ machine Attributes {
     if incarnations[self] == 0 and size(members) > 1 { incarnations[self] := ring.seq }
   }
 
-  /// This machine is below the controller in the stack, so all snapshots are delivered before the last status report.
+  /// This machine is below the controller in the stack, so each member sends its snapshot before its status report.
   on Synchronized {
     let snapshot = AttributeSnapshot(since: incarnations[self], attributes: table[self], fenced: lastFenced)
     emit Announce(msg: AttributesOf(attributeRing, snapshot: snapshot))

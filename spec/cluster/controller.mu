@@ -17,7 +17,7 @@
 /// - `status-exchange`: rebuilds the status on a new ring.
 /// - `results`: records the results of operations and fencing.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
-/// - `satellites`: tracks the satellites that run resources.
+/// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
 /// - `shutdown`: shuts a node down cleanly.
 /// - `transition`: computes, executes and aborts transitions.
 ///
@@ -94,7 +94,7 @@ machine Controller {
     members: set<Node> = {}
     /// The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
     quorate: bool = false
-    /// This daemon has not yet been part of a cluster that has finished waiting for its nodes.
+    /// This daemon has not yet been part of a cluster that has finished its startup wait for absent nodes (see `joining`).
     fresh: bool = true
     /// The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation.
     since: int = 0

@@ -10,12 +10,12 @@ type Content =
   // The differences in the XML and in the compiled scheduler input.
   | Delta(source: text, compiled: text)
 
-/// The description of an edit in the history. `at` is in seconds. `undo` restores the previous XML, and `bytes` is its size.
+/// The description of an edit in the history. `at` is in seconds. `undo` is the delta back to the previous XML, and `bytes` is its size.
 type EditDescription as "Remark" = { at: int, summary: text, undo: text, bytes: int }
 
 /// An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
-/// the resources whose parameters it changes. `resolves`: the operator has dealt with the preserved conflicts. The XML includes the
-/// standby state of every node.
+/// the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
+/// deleted. The XML includes the standby state of every node, so an edit that changes it clears the overrides made by `SetStandby`.
 type Edit = {
   token: text,
   base: Revision,

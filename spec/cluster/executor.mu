@@ -1,5 +1,5 @@
 /// The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
-/// runs settling stops (see `cluster/recovery`). It sends no messages.
+/// runs settling stops: repeated stops that inform an agent of an abandoned restart (see `cluster/recovery`). It sends no messages.
 ///
 /// The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
 /// agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.

@@ -16,7 +16,7 @@ signal DateEvent(event: FenceEvent)
 signal EventDated(event: FenceEvent)
 
 /// `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
-/// ring includes the target, and the request is not repeated there because that could fence it twice.
+/// ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
 type FenceOutcome = AsOrdered | Rebooted | AllFailed | Interrupted
 /// To the runtime: the outcome of a request that an operator made on this node.
 signal FenceAnswer(node: Node, outcome: FenceOutcome)

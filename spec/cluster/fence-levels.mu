@@ -8,7 +8,7 @@ use policy/state: SchedulerState, stopped
 /// - `check`: `pcmk_host_check`.
 /// - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
 /// - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
-/// - `elsewhere`: its fixed plug is the name of another node.
+/// - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target.
 /// - `unfences`: it provides unfencing.
 type Device = { name: text, check: text?, listed: bool?, actions: set<text>?, elsewhere: bool, unfences: bool }
 

@@ -30,7 +30,7 @@ signal Reappeared(node: Node)
 /// The devices have switched off a node that had returned during the attempt. That is no proof of fencing, but the node is probably
 /// down.
 signal SwitchedOffLate(node: Node)
-/// An attempt was abandoned after these devices had switched off their supplies of the node.
+/// An attempt was abandoned after these devices had switched off their power supplies of the node.
 signal LeftSwitchedOff(node: Node, devices: set<text>)
 /// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
 signal QueryTopology as "Survey"(node: Node)
@@ -192,8 +192,8 @@ machine Fencer {
     }
   }
 
-  /// Ends a void attempt in the middle of a level. Supplies that it has switched off stay off, as after a failed level: another node
-  /// may be fencing the same target, and an `on` between its `off` calls would keep the target running.
+  /// Ends a void attempt in the middle of a level. Power supplies that it has switched off stay off, as after a failed level: another
+  /// node may be fencing the same target, and an `on` between its `off` calls would keep the target running.
   routine abandon(node: Node) {
     let devices = { c.device for c in attempts[node].request.succeeded where c.action == "off" }
     if devices != {} { emit LeftSwitchedOff(node, devices) }

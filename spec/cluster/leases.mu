@@ -1,5 +1,5 @@
-/// The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon has
-/// died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
+/// The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon (booth)
+/// has died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
 /// one cannot bring the grant back.
 ///
 /// Grants and revocations arrive as requests (`ApplyRequest`), and are ordered by their `SequenceNumber`. On a new ring, the members

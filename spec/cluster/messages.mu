@@ -52,7 +52,7 @@ type Grant = { place: SequenceNumber, standby: bool, leased: bool }
 /// - `fresh`: the sender has not been part of a running cluster since its daemon started.
 /// - `departed`: the sender has completed its shutdown and only has to exit.
 /// - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
-/// - `panics`: the sender's cluster has had quorum at some time.
+/// - `panics`: the sender's cluster has had quorum at some time, which `no-quorum-policy=fence` requires before it takes effect.
 /// - `now`: the cluster time known to the sender, in seconds.
 /// - `own`: the sender's resource history and fail counts.
 /// - `cleanups`: resources on the sender whose cleanup is still to be done.
@@ -143,7 +143,7 @@ type ControllerMessage as "CibWord" =
   // The dampening delay of an attribute has ended.
   | AttributeFlush(ring: Ring, name: text)
   // Satellites (`cluster/remote-nodes`).
-  // On a new ring: the satellites whose grace period the sender saw expire, and those that it knows to be `vetted`.
+  // On a new ring: the satellites whose grace period the sender saw expire, and those known to run no banned resource (`vetted`).
   | OverdueSatellites as "Misses"(ring: Ring, satellites: set<Node>?, vetted: set<Node>)
   // The satellites that have connected to the sender, and those whose connection to it has broken.
   | ConnectionChanges as "Connects"(ring: Ring, gained: set<Node>, broken: set<Node>)

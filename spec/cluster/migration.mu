@@ -65,8 +65,8 @@ fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>)
   var steps = given
   var id = (last(keys(given)) ?? 0) + 1
   for probe in probes {
-    // The added probes follow the resource's stops and first probes. A first probe ends only after any agent left by the previous
-    // daemon.
+    // The added probes follow the resource's stops and first probes. The runtime delays a first probe until any agent process that the
+    // previous daemon left running for the resource has ended.
     let own = get(byName, probe.name) ?? {}
     let ahead = { i: s for i, s in early & own where probedResource(s) != None or taskOf(s) == "stop" }
     for h in indices(work.nodes) {

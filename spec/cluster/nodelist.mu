@@ -22,7 +22,9 @@ type Snapshot = { ring: Ring, listing: Listing, delisted: set<Node>, entry: Node
 /// resources.
 type Roster = { quorate: bool, names: map<Node, text>, gone: set<Node> }
 
-/// The reason why a node cannot be added to the CIB or removed from it yet.
+/// The reason why a node cannot be added to the CIB or removed from it yet. `Mismatch`: the members' files disagree about it.
+/// `Unlisted`, `NameTaken`: it has joined, but is not listed or has another node's name. `StillOnline`, `Unclean`: it is delisted, but is
+/// a member or may run resources. `NotDynamic`: it is a member that has not reported a file with `dynamic: 1`.
 type Obstacle = Mismatch | Unlisted | NameTaken | StillOnline | Unclean | NotDynamic
 
 /// From the runtime: corosync.conf was reloaded.
@@ -84,7 +86,7 @@ machine Nodelist {
     emit ShareNodelist(snapshot: Snapshot(ring: installed, listing: listing, delisted: delisted, entry: config.entry))
   }
 
-  /// Updates the transport's peers. A delisted member stays a peer until it leaves, because cutting it off would get it fenced.
+  /// Updates the transport's peers (`reached`). A delisted member stays one until it leaves, because cutting it off would get it fenced.
   routine updatePeers() {
     let peers = listing.ids + reached & joined
     when listing.dynamic and listing.ids != {} and peers != reached else "they stay"

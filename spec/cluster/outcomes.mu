@@ -1,8 +1,8 @@
 /// A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
 ///
-/// The numbers are Pacemaker's. Execution status -1 is pending, and 0 is done. Exit code 0 is success, 5 not installed, 7 not running,
-/// 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `latest` set is the record of the last
-/// failure.
+/// The numbers are Pacemaker's. Execution status -1 is pending, 0 done, and 7 not installed. Exit code 0 is success, 5 not installed,
+/// 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `isLastFailure` set is
+/// the record of the last failure, and one whose `parameters` are `Restarting` has outdated parameters.
 
 use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry
 use policy/scores: infinity, plus
@@ -288,7 +288,7 @@ fn withoutHistory(own: NodeHistory, name: text): NodeHistory =
 fn afterCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib): NodeHistory =
   withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
 /// The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
-/// since no probe would find them, and those that are `pinned` and running.
+/// since no probe would find them, and those that are running and `pinned`, which means under a ticket's `loss-policy=fence`.
 fn keptByCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib): set<Instance> =
   {
     Instance(name: h.name, number: h.number)

@@ -6,13 +6,13 @@
 /// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
 /// - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
 ///   operator confirms the fencing of a node only if it is off.
-/// - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
+/// - While a node reboots a target through several devices, at most one other attempt to do so overlaps with it.
 /// - Watchdogs work as `cluster/watchdog` assumes.
-/// - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
-///   involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon on
-///   each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
+/// - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
+///   ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
+///   on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
 ///   restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
-/// - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
+/// - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
 /// - An acknowledged change survives while one disk that stored it does.
 
 use totem/types: Ring
@@ -84,7 +84,7 @@ monitor ChangesKept {
     }
     return { r for r in all where r.epoch > 0 }
   }
-  /// Traces may lack the nodes that made a change, and then its ancestors are unknown.
+  /// Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
   fn lacks(revision: Revision, changes: set<Revision>): bool {
     let known = changesIn(revision)
     return exists c in changes - known: no r in known - keys(parents): r.epoch > c.epoch

@@ -2,8 +2,8 @@
 /// parent's commands to a local `Executor`, and keeps its own resource history as a member does. Without a parent, its resources and
 /// their monitors keep running.
 ///
-/// Each session begins with a `RequestState` from the parent, which the satellite answers with its whole history. It then executes each
-/// `RemoteCommand` of that session, and sends the results in `SendReport`. Commands of any other session are dropped.
+/// The parent is the ring member to which the satellite is attached. It begins each session with `RequestState`, which the satellite
+/// answers with its whole history. The satellite then executes the `RemoteCommand`s of that session only, and replies in `SendReport`.
 /// `cluster/remote-nodes` describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not
 /// started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
 

@@ -35,8 +35,8 @@ type RemoteReport as "Account" =
 /// To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
 /// changed.
 message RequestState as "Enquire"(session as "tenure": RemoteSession, defined: map<text, Revision>)
-/// To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
-/// text.
+/// To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, which the runtime
+/// encrypts so that traces reveal no secrets.
 message RemoteCommand as "Direct"(
   session as "tenure": RemoteSession,
   directive: Directive,

@@ -9,8 +9,8 @@
 /// A normal run:
 ///
 /// 1. On a new ring, the members exchange `OverdueSatellites`. The controller then lists the CIB's satellites in `SatellitesExpected`.
-/// 2. Each parent multicasts its connections (`ConnectionChanges`), which starts their sessions, and sends `RequestState` to those
-///    satellites.
+/// 2. Each parent (a member to which satellites are attached) multicasts its connections (`ConnectionChanges`), which starts their
+///    sessions, and sends `RequestState` to those satellites.
 /// 3. A satellite answers with its whole state (`SendReport`), which its parent multicasts (`RelayedReport`).
 /// 4. Every member stores that the satellite is back, and multicasts `StoredAck`. After the last of these, the controller may `Proceed`.
 /// 5. The parent sends the satellite its actions (`RemoteCommand`), and relays the results.
@@ -62,11 +62,11 @@ machine RemoteNodes {
     /// Members that have shown on this ring that their release supports satellites in the CIB. Other releases would regard the
     /// satellites' resources as stopped.
     capable: set<Node> = {}
-    /// Satellites whose grace period has ended; `None` until this node has been in a ring that could have reached them.
+    /// Satellites whose grace period has ended; `None` until this partition may fence, a satellite reports, or a member supplies a set.
     overdue: set<Node>? = None
     /// The intersection of the `overdue` sets that members report on a new ring. These satellites get no new grace period.
     agreed: set<Node>? = None
-    /// Satellites that have settled under the current configuration, and so run no resource that it bans from them. They cannot have
+    /// Satellites that have been probed under the current configuration, and have stopped every resource that it bans. They cannot have
     /// received an action of a later configuration, because all members store a configuration before such actions are sent.
     vetted: set<Node> = {}
     /// The union of the `vetted` sets that members report on a new ring.
@@ -171,8 +171,7 @@ machine RemoteNodes {
       overdue := agreed
       vetted := vouched
       // The first satellite was added on this ring, so no `OverdueSatellites` were exchanged. A round of `StoredAck` shows the members'
-      // support
-      // instead.
+      // support instead.
       if capable != peers { beginRound() }
     }
     let added = satellites - listed

@@ -135,8 +135,8 @@ fn isIdle(work: SchedulerState, steps: map<int, Step>, t: Ticket): bool {
         }
 }
 
-/// Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A
-/// probe may find such a resource active on a node whose daemon has restarted.
+/// Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
+/// absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
 fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   var steps = given
   for o in oppositesIn(cib) {

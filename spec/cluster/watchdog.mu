@@ -112,7 +112,7 @@ machine Watchdog {
     serving := false
     retracting := false
   }
-  /// This heartbeat precedes the controllers' reports, which invalidate the deadlines of earlier rings.
+  /// Announces the deadline on the new ring before the controllers' reports, on which `WatchdogWitness` drops those of earlier rings.
   on SyncDone { heartbeat() }
   on Serving(quorate) {
     serving := quorate

@@ -32,8 +32,8 @@ part of Controller {
 
   ignore ApplyRequest in Waiting because "requests are applied only while the controller serves"
 
-  /// Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
-  /// transition may be missing or aborted.
+  /// Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
+  /// because the current transition may be missing or aborted.
   routine orderFencing(node: Node, action: text, origin: Node) {
     let unusable = match place() {
       Some(h) => barredOn(runScheduler(replica.cluster.cib).work, h)

@@ -35,7 +35,7 @@ part of Controller {
     }
   }
 
-  /// Updates `reloadable` after an operation.
+  /// Removes a reloaded instance from `reloadable`, and aborts the transition if the instance was demoted instead.
   routine followReload(node: Node, job: Job) {
     let instance = Instance(name: job.name, number: job.number)
     if job.task == "reload-agent" { reloadable[node] := reloadable[node] - { instance } }
@@ -45,8 +45,8 @@ part of Controller {
     }
   }
 
-  /// After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
-  /// migrations or repeated probes are complete.
+  /// After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
+  /// its migrations or repeated probes are complete.
   routine followMigration(job: Job, reprobe: bool) {
     if job.task == "migrate_to" { unabortableSteps := unabortableSteps + arrivals(steps, job) }
     when reprobe or job.task == "migrate_from" else "the result proves nothing about other nodes"

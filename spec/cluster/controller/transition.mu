@@ -67,7 +67,7 @@ part of Controller {
     requestFencing({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
   }
 
-  /// The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
+  /// The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
   routine takeReady(): list<int> {
     let next = [id for id, s in steps & (due + index.releases) where isUnblocked(steps, s)]
     due := {}
@@ -114,7 +114,7 @@ part of Controller {
       where id in steps and not steps[id].begun and no other in steps[id].after: other in steps
     }
 
-  /// Fires the `unabortableSteps` steps of an aborted transition.
+  /// Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
   routine fireUnabortable() {
     while unblockedLasting() != {} limit 10_000 {
       for id in unblockedLasting() { fire(id) }
