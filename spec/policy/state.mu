@@ -273,7 +273,7 @@ type OrderingFlag as "Bond" =
   | FirstImpliesThen as "Implies"
   // like `FirstImpliesThen`, but only for the instances on the node of `first`
   | FirstImpliesSameNodeThen as "ImpliesThere"
-  // if `next` is required, so is `first`
+  // if `next` is required, so is `first`, provided that a member of a collective already requires it (as in Pacemaker)
   | ThenImpliesFirst as "Implied"
   // like `ThenImpliesFirst`, but only if the resource is promoted
   | PromotedThenImpliesFirst as "ImpliedPromoted"

@@ -18,7 +18,7 @@ type Ownership as "Whose" =
 /// - `incarnation`, `firstEpoch`: its incarnation (see `OutboxState`).
 /// - `deliveredUpTo`: the number of its last delivered message in this incarnation.
 /// - `processes`: its processes that are in groups.
-/// - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
+/// - `gone`: it is unreachable, has shut down or was abandoned without quorum, and its processes have left their groups.
 type SatelliteEntry as "Known" = {
   owner as "whose": Ownership,
   tried: set<Node>,

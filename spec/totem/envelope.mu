@@ -1,4 +1,4 @@
-/// Replay protection for datagrams that are encrypted and authenticated (*sealed*, as in AEAD interfaces). The machine decides when to
+/// Replay protection for datagrams that are encrypted and authenticated (`Seal`, as in AEAD interfaces). The machine decides when to
 /// challenge a peer and which datagrams to admit. The host does the cryptography, and passes in the authenticated content of each
 /// datagram: a `Hello` of the handshake, or `Data`.
 ///
@@ -7,7 +7,7 @@
 /// 1. At process start a node draws a random session number.
 /// 2. The first `Outgoing` for a peer sends a `Hello` with a random challenge. The peer answers it and adds its own challenge.
 /// 3. A correct answer proves the peer's session (`SessionProved`). The protocol needs no clocks.
-/// 4. Data is then sealed for both session numbers and a counter. The receiver checks the counter against a sliding window.
+/// 4. Data is then encrypted for both session numbers and a counter. The receiver checks the counter against a sliding window.
 ///
 /// Invariants, checked in `Envelope2`, `Envelope2Reboot`, `Envelope2Rekey` and `Envelope3` (totem/models/envelope):
 ///
@@ -43,7 +43,7 @@ signal Draw(purpose: Purpose)
 signal Drawn(purpose: Purpose, value: Nonce)
 /// Output: the host must send a `Hello` to a peer.
 signal SendHello as "Greet"(key: int, receiver: Node, session: Nonce, challenge: Nonce?, answer: Nonce?)
-/// Output: the host must seal the outgoing data with these values.
+/// Output: the host must encrypt and authenticate the outgoing data with these values.
 signal Seal(of: Sealed)
 signal Admitted(of: Sealed)
 signal Dropped(reason: Reason)

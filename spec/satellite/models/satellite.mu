@@ -289,7 +289,7 @@ model SatelliteRules {
           or p.phase == Acting and p.known[s].owner is Held(_, _) and parentOf(p.known[s].owner) == Some(p.id)
   /// No ring and no quorum counts a satellite.
   always uncounted: forall _, verdict in Forwarded.quorate: no s in satellites: s.id in verdict.members
-  /// A parent keeps a bounded history, and has a bounded number of claims under way.
+  /// A parent keeps a bounded history, and has a bounded number of claims in flight.
   always bounded:
     forall p in parents: size(p.replayBuffer) <= p.Parent.config.history and size(p.pending) <= p.Parent.config.window
   sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)

@@ -4,7 +4,7 @@ use ticket/config-replication: Acknowledged, Admit, Compare, ConfigReplica, Deci
   Version
 
 /// A copy is the set of the edits that led to it. Each is a power of two, so the sum is a digest. `discarded` are those that an
-/// operator has given up by forcing.
+/// operator has discarded by forcing.
 type Copy = { edits: set<int>, discarded: set<int> }
 
 message Offer(version: Version, copy: Copy)

@@ -56,7 +56,7 @@ fn sealedIn(content: Content?): Sealed? = match content {
 /// Identifies one node's view of one peer.
 type Side = { at: Node, peer: Node }
 
-/// The safety properties of sealed datagrams.
+/// The safety properties of encrypted datagrams.
 monitor Promises {
   state {
     sealed: set<Sealed> = {}

@@ -69,7 +69,7 @@ mutant ForgetsWindowWithKeys of Sessions on Envelope2Rekey {
   caught by once
 }
 
-/// The receiver does not check which of its incarnations a datagram was sealed for.
+/// The receiver does not check which of its incarnations a datagram was encrypted for.
 mutant TakesOldSealings of Sessions on Envelope2Reboot {
   change `and of.receiving == session` to ``
   caught by ofThisLife

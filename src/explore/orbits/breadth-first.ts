@@ -272,7 +272,7 @@ export class OrbitSearch {
 
   /**
    * Checks that a concrete trace violates the property: its last state falsifies the invariant or causes a runtime error
-   * in another property or bound, or it ends in a breach. An unhandled input is accepted without a check.
+   * in another property or bound, or it ends in a runtime error. An unhandled input is accepted without a check.
    */
   #violates(property: string, { parts, first, initialBreach, steps }: ConcreteTrace): boolean {
     const { properties, antecedents, bounds } = this.#space.model

@@ -22,10 +22,10 @@ export interface ConcreteTrace {
   /** Every completed ring delivered all messages of its members. */
   readonly allDelivered?: boolean
   readonly first: Int32Array
-  /** A breach at the start of the nodes or in their first ring. `first` is then no valid state. */
+  /** A runtime error at the start of the nodes or in their first ring. `first` is then no valid state. */
   readonly initialBreach?: string
   /**
-   * The field `action` of a step is not an index of an enabled action here. A step with a breach has no valid next
+   * The field `action` of a step is not an index of an enabled action here. A step with a runtime error has no valid next
    * state.
    */
   readonly steps: readonly Taken[]

@@ -59,7 +59,7 @@ export class Replayer {
     this.#storeSurroundings()
   }
 
-  /** Executes the start of all nodes and their first ring, unless they start down. Returns a breach if one occurs. */
+  /** Executes the start of all nodes and their first ring, unless they start down. Returns a runtime error if one occurs. */
   begin(events: readonly RingEvent[]): string | undefined {
     if (this.#parts.model.world.faults.restarts > 0) return undefined
     for (const node of this.#parts.locals.keys()) this.#take(node, this.#parts.start[node] as number)

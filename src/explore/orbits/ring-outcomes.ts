@@ -180,7 +180,7 @@ export class RingOutcomes {
     return { outsiders: this.#templates.at(template).buckets.map((_, b) => b) }
   }
 
-  /** Installs the view at each group that is not absent. Returns the message of a breach if one occurs. */
+  /** Installs the view at each group that is not absent. Returns the message of a runtime error if one occurs. */
   #afterInstall(ring: CounterState, monitors: number, absent: readonly boolean[] = []): RingState | string {
     const groups: RingGroup[] = []
     const relation: number[][] = []

@@ -10,7 +10,7 @@ import type { Templates } from './templates.ts'
 import { TurnReduction } from './turn-reduction.ts'
 import { type ChargeWork, costs } from './work.ts'
 
-/** The state of a ring after its last delivery, or a breach on the way there. */
+/** The state of a ring after its last delivery, or a runtime error on the way there. */
 export interface RingOutcome {
   readonly groups: readonly RingGroup[]
   readonly relation: readonly (readonly number[])[]
@@ -105,7 +105,7 @@ export class RingSearch {
 
   /**
    * Returns the pending messages of each group: its queue, then the alternatives for what it sends in a pending turn.
-   * Returns `undefined` if a reply, a breach or a peer's turn that sends nothing may precede such a turn.
+   * Returns `undefined` if a reply, a runtime error or a peer's turn that sends nothing may precede such a turn.
    */
   #pendingSequences(state: RingState): readonly Sequence[] | undefined {
     const { groups } = state
@@ -219,7 +219,7 @@ export const livelock = {
   breach: livelockText,
 }
 
-/** The outcome of a ring that exceeds `maxRingStates`. It ends a path like a breach, but is no violation. */
+/** The outcome of a ring that exceeds `maxRingStates`. It ends a path like a runtime error, but is no violation. */
 export const tooManyStates = {
   groups: [],
   relation: [],

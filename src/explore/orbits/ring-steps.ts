@@ -8,7 +8,7 @@ export interface RingSuccessor extends RingState {
   readonly replied: boolean
 }
 
-/** A step in a ring that fails. `order` ends with that step, so that a replay reaches the breach. */
+/** A step in a ring that fails. `order` ends with that step, so that a replay reaches the runtime error. */
 export interface RingFailure {
   readonly breach: string
   readonly order: RingOrder

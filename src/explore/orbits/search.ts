@@ -25,7 +25,7 @@
  *   delivered, and final if it contains all nodes and no remaining fault or command can change it.
  * - A turn is the signal that lets a member multicast once per ring (`turns` in a model).
  * - The leader is the member of a ring that comes first in the id order.
- * - A breach is a runtime error in the spec.
+ * - A `breach` is a runtime error in the spec.
  *
  * Read the files in this order:
  * 1. States: `symmetry`, `template`, `counter-state`, `ring-status`, `orbit`.

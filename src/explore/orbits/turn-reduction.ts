@@ -46,7 +46,7 @@ export class TurnReduction {
 
   /**
    * Tests whether a turn and a delivery give the same template, buckets, messages and monitor state in both orders. A
-   * reply (a multicast on the delivery) or a breach counts as dependent.
+   * reply (a multicast on the delivery) or a runtime error counts as dependent.
    */
   #compare(template: number, bucket: number, payload: number): boolean {
     const [turnFirst, deliveryFirst] = [
