@@ -1,4 +1,4 @@
-/// Replay protection for datagrams that are encrypted and authenticated (`Seal`, as in AEAD interfaces). The machine decides when to
+/// Replay protection for datagrams that are encrypted and authenticated (`Sealed`, as in AEAD interfaces). The machine decides when to
 /// challenge a peer and which datagrams to admit. The host does the cryptography, and passes in the authenticated content of each
 /// datagram: a `Hello` of the handshake, or `Data`.
 ///
