@@ -11,7 +11,7 @@ import { interpretMachine } from '../../src/lang/interpret/machine.ts'
 import type { TProgram } from '../../src/lang/typed.ts'
 import { machinesOf } from '../../src/specs/load.ts'
 
-/** A monitor of a spec. Its assertions are called laws here. A law is broken if it has a runtime error, not if it is violated. */
+/** A monitor of a spec. One of its assertions is called broken if it has a runtime error, not if it is violated. */
 export interface Laws extends AnyMachine {
   /** Returns an interpreted monitor, which passes an assertion's runtime error to the handler and continues with the other assertions. */
   readonly oneByOne?: (onError: AssertionErrorHandler) => AnyMachine

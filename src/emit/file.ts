@@ -98,7 +98,7 @@ export class File {
   constructor(context: Context, module: TModule) {
     this.context = context
     this.module = module
-    // This is not the cached copy of the context, because the file goes on to add private names.
+    // This is not the cached copy of the context, because the file adds private names later.
     const { names, of } = exportsOf(module)
     this.names = names
     this.#own = new Map(of)

@@ -51,7 +51,7 @@ export function withSerialisedNames(
   })
 }
 
-/** A machine with one name has precedence, so that a new source name in the library changes nobody's model. */
+/** A machine with one name has precedence, so that a new source name in the library changes no user's model. */
 function machinesIn(files: readonly SourceTree[]): Map<string, Ident> {
   const machines = files
     .flatMap(file => file.tree.items)

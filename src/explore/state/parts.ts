@@ -3,7 +3,7 @@
  * state is a vector of the ids: one local state per node (`locals`), one inbox per node if the world has links (`inbox`), the monitors
  * (`monitors`), and the network with the fault budgets (`surroundings`). Operations on parts are cached by id.
  *
- * A node is an index from 0; its id is the index plus 1. A breach is a runtime error in the spec.
+ * A node is an index from 0; its id is the index plus 1. A `Breach` is a runtime error in the spec.
  */
 
 import type { NodeId } from '../../core/machine.ts'

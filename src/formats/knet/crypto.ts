@@ -14,12 +14,12 @@ export interface Crypto {
 }
 
 /**
- * Encrypts and authenticates (seals) frames, and verifies and decrypts (opens) datagrams. A datagram is the IV, the padded frame in
+ * Encrypts and authenticates frames (`seal`), and verifies and decrypts datagrams (`open`). A datagram is the IV, the padded frame in
  * AES-CBC, and the HMAC of both. Without a cipher, it is the frame and its HMAC.
  */
 export interface Sealer extends Crypto {
   readonly seal: (frame: Uint8Array) => Uint8Array
-  /** Seals several frames with one call of the cipher. */
+  /** Encrypts and authenticates several frames with one call of the cipher. */
   readonly sealAll: (frames: readonly Uint8Array[]) => readonly Uint8Array[]
   /** Returns `undefined` if the HMAC or the padding is invalid. Never throws. */
   readonly open: (datagram: Uint8Array) => Uint8Array | undefined

@@ -82,7 +82,7 @@ export function importsOfParts(program: Program, module: Module): { readonly mod
   })
 }
 
-/** Reports parts that no machine includes, and parts that include others. The library omits machines that nobody uses. */
+/** Reports parts that no machine includes, and parts that include others. The library omits unused machines. */
 export function refuseStrayParts(program: Program): void {
   const modules = [...program.modules.values()]
   const included = new Set(modules.flatMap(module => includedIn(program, module).map(one => one.decl)))

@@ -31,7 +31,7 @@ export interface Frame {
   readonly world: World | undefined
 }
 
-/** The `Work` of a frame in which a step is under way. */
+/** The `Work` of a frame in which a step is in progress. */
 // biome-ignore lint/suspicious/noExplicitAny: the interpreter knows configurations and states only as records of values
 export type AnyWork = Work<any, any>
 

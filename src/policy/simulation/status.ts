@@ -13,7 +13,7 @@ export function statusOf(input: PolicyInput): Status {
   return { input, work: applyShutdownLocks(unpackHistory(unpackConfiguration(input.cib))) }
 }
 
-/** With `pending`, a resource is shown with the action that is under way. */
+/** With `pending`, a resource is shown with the action that is in progress. */
 export function statusText(heading: string, status: Status, show: { readonly pending: boolean }): string {
   const nodes = status.work.hosts.size === 0 ? [] : [{ heading: 'Node List', items: nodeList(status.work) }, '']
   return section(heading, [...nodes, { heading: 'Full List of Resources', items: resourceList(status, show) }])

@@ -16,7 +16,7 @@ export function admits(store: Pick<Store, 'get'>, uid: number, gid: number): boo
 
 /**
  * Reads `uidgid.config.*` from the `uidgid` sections of a corosync.conf and of the files in `uidgid.d` beside it. An invalid entry or
- * file admits nobody, and is reported.
+ * file grants no access, and is reported.
  */
 export function accessKeys(file: string, root: ConfSection, warn: (text: string) => void): Entries {
   const keys = new Map<string, Value>()
