@@ -1,9 +1,9 @@
 import type { Pieces } from '../formats/input/decompressed.ts'
 
-/** Of all logs together. */
+/** The size limit of the cache, for all logs together. */
 const mostBytes = 32 * 2 ** 20
 
-/** Makes sources that are read once and then repeated from memory. One that does not fit is read anew each time. */
+/** Wraps sources so that they are read once and then served from memory. A source that does not fit is read again each time. */
 export function keeper(): (source: () => Pieces) => () => Pieces {
   let room = mostBytes
   return source => {
@@ -17,7 +17,7 @@ export function keeper(): (source: () => Pieces) => () => Pieces {
       for await (const piece of source()) {
         size += piece.length + 200
         if (size > room) kept = undefined
-        // A small piece is a view of a pool that it would keep in memory.
+        // The chunk is copied, because a small one is a view that would keep its whole buffer pool in memory.
         kept?.push(new Uint8Array(piece))
         yield piece
       }

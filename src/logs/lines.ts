@@ -4,34 +4,34 @@ import { plainLine } from '../formats/input/plain-line.ts'
 import { timeIn } from '../formats/log-times.ts'
 import { lineSplitter, type TextLine } from '../formats/text-lines.ts'
 
-/** A log, and how it is read: unpacked, piece by piece, each time from its beginning. */
+/** A log file. Each call of `pieces` yields its decompressed chunks from the beginning. */
 export interface LogText {
   readonly file: string
   readonly pieces: () => AsyncIterable<Uint8Array>
-  /** Instead of all its lines those of one host, in order. */
+  /** If present, this yields the lines of one host in order, and is used instead of all lines of the file. */
   readonly lines?: () => AsyncIterable<LoggedLine[]>
 }
 
-/** A line as corosync or another program wrote it, whatever became of it on its way. */
+/** A line of corosync or another program, with the changes made by copying and wrapping undone. */
 export interface LoggedLine extends TextLine {
   readonly found: LogLine | undefined
   /** Lines are missing here. */
   readonly gap: boolean
-  /** It may have lost its end: to corosync, to a pager, or because the text ends with it. */
+  /** The line may have been truncated, for example by corosync or a pager. */
   readonly short: boolean
 }
 
-/** libqb cuts what it writes at 512 characters: a line that comes close may have lost its end. */
+/** libqb truncates messages at 512 characters, so a line of nearly that length may be incomplete. */
 const mayBeShort = 500
-/** As journald, rsyslog and libqb say that lines were lost. */
+/** Matches the messages with which journald, rsyslog and libqb report lost lines. */
 export const lost: RegExp =
   /Suppressed \d+ messages|lost \d+ messages|drop messages due to rate-limiting|\d+ messages lost/
-/** As people leave lines out, `grep -C` does, and the journal between two boots. */
+/** Matches the omission marks written by people, by `grep -C`, and by the journal between two boots. */
 const leftOut = /^\W*(?:\.{2,}|\u00e2\u0080\u00a6|-{2,}|snip\w*|cut|omitted|-- \S.* --)\W*$/i
 /** The rest of a line that a mail program, or a terminal, has wrapped. */
 const wrapped = /^\s*(?:Members\b|joined:|left:|failed:|\d+(?: \d+)*\s*$)/
 
-/** The lines of a log, piece by piece. */
+/** Yields the lines of a log in batches. */
 export async function* linesOf(text: LogText): AsyncGenerator<LoggedLine[]> {
   const { take, end } = lineSplitter()
   const clean = cleaner()
@@ -40,7 +40,7 @@ export async function* linesOf(text: LogText): AsyncGenerator<LoggedLine[]> {
   yield clean(undefined)
 }
 
-/** One line is held back, since the next one may be its rest. */
+/** Normalises lines and detects gaps. One line is held back, since the next one may continue it. */
 function cleaner(): (lines: readonly TextLine[] | undefined) => LoggedLine[] {
   let last: LoggedLine | undefined
 
@@ -82,7 +82,7 @@ function loggedLine(line: TextLine, text: string, found: LogLine | undefined, ga
   return { text, number, cut, open, times, found, gap, short }
 }
 
-/** A machine that went down leaves zeros in place of its last lines, and after the reboot writes on in the same line. */
+/** Splits a line at NUL bytes. A crash leaves them in place of the last lines, and logging resumes in the same line. */
 function aroundZeros(line: TextLine): TextLine | TextLine[] {
   const [first, last] = [line.text.indexOf('\0'), line.text.lastIndexOf('\0')]
   if (first < 0) return line
@@ -92,7 +92,7 @@ function aroundZeros(line: TextLine): TextLine | TextLine[] {
   return [{ ...line, text: '\0', open: false }, ...(rest === '' ? [] : [{ ...line, text: rest }])]
 }
 
-/** Somebody speaks, and not a program: what came in between may be missing. `journalctl -x` explains itself behind dashes. */
+/** Detects text written by a person, where log lines may be missing. The explanations of `journalctl -x` begin with dashes. */
 function isProse(text: string): boolean {
   return /^(?!-- )[^\s#]/.test(text) && timeIn(text) === undefined && !/^\S+(?:\[\d+\])?: /.test(text)
 }

@@ -2,14 +2,14 @@ import type { NodeId } from '../core/machine.ts'
 import type { LogLine } from '../formats/corosync-log.ts'
 import { readRing } from '../runtime/ring/ring-name.ts'
 
-/** What only one node can say: its own ring before the first, a ring of nobody else, and what it calls itself. */
+/** Messages that identify their writer: its initial ring, a ring with a single member, and its own id in votequorum. */
 const own: readonly (readonly [subsystem: string, pattern: RegExp, read: (text: string) => NodeId | undefined])[] = [
   ['TOTEM', /^Created or loaded sequence id (\S+) for this ring\./, ring => readRing(ring)?.rep],
   ['QUORUM', /^(?:Sync members|Members)\[1\]: (\d+)\s*$/, nodeOf],
   ['VOTEQ', /^(?:lowest|highest) node id: \d+ us: (\d+)\s*$/, nodeOf],
 ]
 const members = /^(?:Sync members|Members)\[(\d+)\]:((?: \d+)+)\s*$/
-/** Of whom a node speaks like this, it is another one. */
+/** A node that is named in one of these messages is not the writer. */
 const others = /^(?:Sync left\[\d+\]:|.*\bleft:|Failed to receive the leave message. failed:)((?: \d+)+)\s*$/
 const linked = /^(?:rx|link|host): host: (\d+) (?:link: \d+ is (?:up|down)|has no active links|\(\w+\) best link)/
 const joined = /(?:^Sync joined\[\d+\]:|joined:)((?: \d+)+)/
@@ -24,13 +24,13 @@ export function idsIn(text: string | undefined): NodeId[] {
   return text === undefined ? [] : text.split(' ').flatMap(one => nodeOf(one) ?? [])
 }
 
-/** Which node wrote these lines: what it says, or who is left when all are gone that it speaks of as of others. */
+/** Infers which node wrote a log, from a message that identifies it, or by eliminating the nodes that it logs as peers. */
 export function whoWrites(): {
   readonly hear: (line: LogLine) => void
   readonly node: () => NodeId | undefined
-  /** All that it may be, as far as its lines tell; `undefined` when they name no members. */
+  /** The candidates for the writer, or `undefined` if the log has no member list. */
   readonly maybe: () => ReadonlySet<NodeId> | undefined
-  /** Nodes that it speaks of as of others. */
+  /** The nodes that the log names as peers. */
   readonly others: ReadonlySet<NodeId>
 } {
   let node: NodeId | undefined
@@ -49,14 +49,14 @@ export function whoWrites(): {
     if (link !== undefined) strangers.add(link)
     const [, count, listed] = members.exec(said) ?? []
     const all = idsIn(listed)
-    // A list that was cut off says nothing of who is not there.
+    // A truncated list does not show which nodes are absent.
     if (count !== undefined && all.length === Number(count)) {
       always = new Set(always ? all.filter(id => always?.has(id)) : all)
       last = all
     }
     const joins = joined.exec(said)
     if (joins) came = idsIn(joins[1])
-    // On its first ring a node may be told that it joined itself; on a later one all who join are others.
+    // On its first ring a node may log itself as joined. On a later ring, all joining nodes are peers.
     if (came.length === 0 || came.length >= last.length || !came.every(id => last.includes(id))) return
     for (const id of came) strangers.add(id)
     came = []

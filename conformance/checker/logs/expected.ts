@@ -1,4 +1,4 @@
-/** What each law of `spec/totem/properties/logs.mu` asks for, in the words of an operator. */
+/** The requirement of each property in `spec/totem/properties/logs.mu`, phrased for an operator. */
 const expected: Readonly<Record<string, string>> = {
   speaksForItself: 'a ring sequence loaded with the nodeid of the node that wrote this log',
   ringSeqRises: 'a higher ring sequence than any this node logged before, also across restarts',
@@ -45,5 +45,5 @@ export function expectedBy(law: string): string {
   return expected[law] ?? 'a line that is consistent with the spec'
 }
 
-/** The laws that have such words. */
+/** The names of the properties that have an explanation. */
 export const explained: readonly string[] = Object.keys(expected)

@@ -17,62 +17,62 @@ import type { LogTally } from './listen.ts'
 import { gap, type MergedItem, merged } from './merge.ts'
 import type { NodeLogs } from './source.ts'
 
-/** What is said of the logs of one cluster. Exit codes: 0, 1, 2. */
+/** The result of checking the logs of one cluster. The exit codes are 0, 1 and 2, in this order. */
 export type LogJudgement =
-  /** No line breaks a law. That the nodes did all that they should, logs cannot tell. */
+  /** No line violates a property. Logs cannot show that the nodes did all that they should. */
   | ({ readonly judgement: 'accepted' } & LogCoverage)
   | ({ readonly judgement: 'rejected'; readonly rejection: LogRejection } & LogCoverage)
-  /** Nothing can be said: a log is damaged, there is nothing of corosync in it, or a law broke off, by a fault of Muster. */
+  /** A log is damaged or incomplete, it has no corosync messages, or a property had a runtime error, which is a bug in Muster. */
   | ({ readonly judgement: 'undetermined'; readonly reasons: readonly string[] } & LogCoverage)
 
 interface LogCoverage {
-  /** Lines that the laws were held against, before the rejection if there is one, and all that were read. */
+  /** The number of lines that passed the check. `lines` counts all lines that were read. */
   readonly judged: number
   readonly lines: number
   readonly nodes: readonly NodeId[]
   readonly laws: string
-  /** What was not judged, and why. */
+  /** The parts of the input that were not checked, and why. */
   readonly notes: readonly string[]
 }
 
 export interface LogPlace {
   readonly file: string
-  /** From 1; the column is that of what corosync says, behind time, host and subsystem, in bytes. */
+  /** Lines and columns count from 1. The column is the byte at which corosync's message begins, after time, host and subsystem. */
   readonly line: number
   readonly column: number
   readonly node: NodeId
   readonly said: string
 }
 
-/** One line that no run of the protocol has after those before it. */
+/** A line that cannot follow the preceding lines in any run of the protocol. */
 interface LogRejection extends LogPlace {
   readonly law: string
   readonly site?: Site
-  /** What would have been right, in words. */
+  /** A description of what the property requires. */
   readonly expected: string
-  /** Lines of this node, and what others said of the same ring. */
+  /** The lines of other nodes about the same ring, then the preceding lines of this node. */
   readonly led: readonly LogPlace[]
 }
 
-/** `undefined` when these specs have no laws of logs. */
+/** Returns the monitor for logs, or `undefined` if the specs have none. */
 export async function logLawsOf(program: TProgram): Promise<Laws | undefined> {
   if (!machinesOf(program).has('LogLaws')) return undefined
   return lawsOneByOne((await linkMachines(program))('LogLaws'), program)
 }
 
 const started = rec({ kind: 'LogStart' }) as Named
-/** With these a node is done with a ring. */
+/** These signals end a node's messages about a ring. */
 const lastOfRing = ['LogMembers', 'LogSynced', 'LogFormed']
 
-/** Lines kept of each node to tell what led to a rejection, and how many of its own and of others are told. */
+/** The lines retained per node as context for a rejection. `mostTold` limits how many are reported. */
 const mostKept = 48
 const mostTold = 4
-/** What other nodes said of the same ring is told from these. */
+/** The signals of other nodes that are reported as context for the same ring. */
 const telling = ['LogFormed', 'LogSyncMembers', 'LogMembers', 'LogPrimary']
 
 /**
- * Holds the logs of the nodes of one cluster against the laws, up to the first line that breaks one. With `conf`,
- * verdicts are held against the votes as well. One pass: memory does not grow with the logs.
+ * Checks the logs of one cluster against the properties, up to the first violation. With `conf`, the logged quorum
+ * state is also checked against the votes. It makes one pass, so memory does not grow with the logs.
  */
 export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: CorosyncConf): Promise<LogJudgement> {
   const context = contextOf(laws)
@@ -81,7 +81,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
   const kept = new Map<NodeId, MergedItem[]>()
   let state: MachineState = laws.initial(context)
   let judged = 0
-  /** Starts that no line tells, and without which the lines that follow would break a law. */
+  /** Reports of restarts that were not logged, but without which a line would violate a property. */
   const hidden: string[] = []
   const silent = new Set(all.filter(one => one.tellsStarts === false).map(({ node }) => node))
 
@@ -114,7 +114,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
 
   function hear(signal: Named, at: NodeId, sayAt?: () => string): Broken | undefined {
     const next = step(context, state, { kind: 'signal', signal, at }, sayAt)
-    // What the laws know nothing of is a line that is missing.
+    // A signal that causes a runtime error in the monitor is treated as a gap in the log.
     if (next instanceof Breach) return signal.kind === gap.kind ? undefined : hear(gap, at, sayAt)
     state = next.state
     for (const effect of next.effects)
@@ -124,7 +124,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
       }
     return undefined
   }
-  /** In a log without the lines of `MAIN` a node may have started anew since its last ring. */
+  /** Tests whether a restart since the node's last ring explains the line. A log without `MAIN` messages would not show one. */
   function startExplains(before: MachineState, item: MergedItem & { readonly signal: Named }): boolean {
     if (!silent.has(item.node)) return false
     const own = (kept.get(item.node) ?? []).flatMap(one => ('signal' in one ? [one.signal] : []))

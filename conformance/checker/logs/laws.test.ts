@@ -24,13 +24,13 @@ const upTo = (all: readonly Said[], begins: string) =>
     0,
     all.findIndex(said => said.includes(begins)),
   )
-/** A ring up to that line, and another in its place. */
+/** The messages of a ring up to the given line, which is replaced by `said`. */
 const but = (all: readonly Said[], begins: string, said: Said) => [...upTo(all, begins), said]
 const first = [...alone(1), joins]
 const together = [...first, ...three(1)]
 const two = formed(1, { seq: 13, from: { 1: '1.9', 2: '1.9' }, before: [1, 2, 3] })
 
-/** Node 1's log, whose last line breaks the law, and the logs of others. */
+/** Each case has a property, a log of node 1 whose last line violates it, and the logs of other nodes. */
 const broken: readonly (readonly [law: string, log: readonly Said[], others?: Logs])[] = [
   ['speaksForItself', but(boot(1), 'Created', 'TOTEM Created or loaded sequence id 2.1 for this ring.')],
   ['ringSeqRises', [...together, ...boot(1, 9).slice(0, 2)]],
@@ -163,7 +163,7 @@ describe('the laws of logs', () => {
       expect(before).toMatchObject({ judgement: 'accepted' })
       const after = await judge({ ...others, 1: log })
       expect(after).toMatchObject({ judgement: 'rejected', rejection: { law } })
-      // Of two nodes either may be heard first.
+      // With two nodes, either log may be read first.
       if (Object.keys(others).length === 0) expect(after).toMatchObject({ rejection: { node: 1, line: log.length } })
     },
   )
@@ -178,7 +178,7 @@ describe('the laws of logs', () => {
     const logs = { 1: [...first, ...ring] }
     expect(await judge(logs)).toMatchObject({ judgement: 'accepted' })
     expect(await judge(logs, plain)).toMatchObject({ judgement: 'rejected', rejection: { law } })
-    // An operator may have changed what is expected.
+    // An operator may have changed the expected votes.
     const changed = { 1: [...first, 'CFG Config reload requested by node 2', ...ring] }
     expect(await judge(changed, plain)).toMatchObject({ judgement: 'accepted' })
   })

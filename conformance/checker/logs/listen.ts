@@ -7,7 +7,7 @@ import type { LoggedLine } from '../../../src/logs/lines.ts'
 import { olderWords } from './older-words.ts'
 import { type ListName, listNames, listSignal, nodesOf, type Word, words } from './vocabulary.ts'
 
-/** A line as the laws hear it. */
+/** A log line, translated into a signal for the monitor. */
 export interface HeardLine {
   readonly signal: Named
   readonly line: number
@@ -15,34 +15,34 @@ export interface HeardLine {
   readonly said: string
 }
 
-/** Where a log ceases to make sense. */
+/** A parse error in a log, with its position. */
 export interface LogFault {
   readonly error: string
   readonly line: number
   readonly column: number
 }
 
-/** What was met in a log; it grows as its lines are taken. */
+/** Counters for one log, which are updated as its lines are read. */
 export interface LogTally {
   lines: number
-  /** Of corosync, whatever they say. */
+  /** The number of corosync lines, whether they are recognised or not. */
   ofCorosync: number
-  /** Places where lines are missing. */
+  /** The number of positions at which lines are missing. */
   gaps: number
-  /** The last line has no end: what it says may not be whole. */
+  /** The last line has no newline, so it may be truncated. */
   open: boolean
 }
 
 const list = /^(Sync members|Sync joined|Sync left|Members)\[(\d{1,9})\]:((?: \d+)*)(\\?)\s*$/
-/** Cut off by a terminal. */
+/** Matches a membership message that a terminal has truncated. */
 const endless = /was formed\.(?: M(?!embers$)\w*| Members [jl]\w*)?$/
 const bySubsystem: ReadonlyMap<string, readonly Word[]> = new Map(
   words.map(({ subsystem }) => [subsystem, [...words, ...olderWords].filter(one => one.subsystem === subsystem)]),
 )
 
 /**
- * Reads the lines of one log into the signals of `spec/totem/properties/logs.mu`. Whatever else they say is passed over; a line that
- * begins like one of those and is not is a fault, and so is one of another host.
+ * Translates the lines of one log into the signals of `spec/totem/properties/logs.mu`. Other messages are skipped. A line is an
+ * error if it begins like a known message but does not match it, or if it comes from another host.
  */
 export function listener(): {
   readonly hear: (line: LoggedLine) => HeardLine | LogFault | undefined
@@ -50,7 +50,7 @@ export function listener(): {
 } {
   const tally: LogTally = { lines: 0, ofCorosync: 0, gaps: 0, open: false }
   let host: string | undefined
-  /** A list that goes on in the next line. */
+  /** A node list that continues in the next line. */
   let open: { readonly name: string; readonly total: number; readonly ids: NodeId[] } | undefined
 
   function missing(number: number): HeardLine {
@@ -62,7 +62,7 @@ export function listener(): {
   function hear(line: LoggedLine): HeardLine | LogFault | undefined {
     tally.lines += line.times ?? 1
     const one = listen(line)
-    // Of a line without an end that is whole all the same, nothing is left out.
+    // An unterminated line is not counted as such if it could be parsed completely.
     tally.open ||= line.open && (one === undefined || ('signal' in one && one.signal.kind === 'LogGap'))
     return one
   }
@@ -92,18 +92,18 @@ export function listener(): {
     return made && 'error' in made && (short || unfinished || endless.test(found.said)) ? missing(number) : made
   }
 
-  /** The list once it is complete; what is wrong with it. */
+  /** Returns the signal of a complete list, an error message, or `undefined` if the list continues. */
   function takeList(said: string): Named | string | undefined {
     const parts = list.exec(said)
     const ids = nodesOf(parts?.[3])
-    // Cut off within an id, which looks like another one.
+    // The line was truncated within an id, which now looks like a duplicate.
     if (parts && !ids && nodesOf(parts[3]?.replace(/ \d+$/, ''))) return 'cut off'
     if (!parts || !ids) return 'expected a list as in "Members[2]: 1 3"'
     const [name, total] = [parts[1] as ListName, Number(parts[2])]
     if (total > maxNodes) return `corosync supports at most ${maxNodes} nodes`
     const before = open && open.name === name && open.total === total ? open.ids : []
     open = undefined
-    // Not by what it says that it will be: by what came.
+    // The list holds the ids that were read, whatever count the line announces.
     const all = [...before, ...ids]
     if (parts[4] === '\\' && all.length < total) {
       open = { name, total, ids: all }

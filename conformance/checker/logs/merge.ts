@@ -3,10 +3,10 @@ import { rec } from '../../../src/core/value.ts'
 import type { LogTally } from './listen.ts'
 import { heardOf, type LogItem, type NodeLogs } from './source.ts'
 
-/** A line in the order of all logs: the highest ring sequence that its node had told when it came. */
+/** A line of the merged logs. `seq` is the highest ring sequence that its node had logged up to this line. */
 export type MergedItem = LogItem & { readonly node: NodeId; readonly seq: number }
 
-/** What the laws hear where lines are missing. */
+/** The signal that the monitor receives where lines are missing. */
 export const gap = rec({ kind: 'LogGap' }) as Named
 
 interface Reading {
@@ -19,9 +19,9 @@ interface Reading {
 }
 
 /**
- * The lines of all nodes in one order, each node's as they come. Not by their clocks, which may differ: ring sequences
- * rise everywhere, and whose log has come least far by them is read on. So what is said of one ring comes together, and
- * no more is held than a piece of each log.
+ * Merges the logs of all nodes, preserving the order of each. Clocks may differ, but ring sequences increase on every node, so
+ * the log with the lowest ring sequence is read next. The messages about one ring thus end up together, and only one batch of
+ * each log is held in memory.
  */
 export async function* merged(all: readonly NodeLogs[], tally: (of: LogTally) => void): AsyncGenerator<MergedItem[]> {
   const readings: Reading[] = all.map(logs => ({
@@ -51,7 +51,7 @@ export async function* merged(all: readonly NodeLogs[], tally: (of: LogTally) =>
   }
 }
 
-/** Before the first line of each log there may have been others. */
+/** Each log begins with a gap, because earlier lines may be missing. */
 async function* itemsOf({ texts }: NodeLogs, tally: (of: LogTally) => void): AsyncGenerator<LogItem[]> {
   for (const text of texts) {
     yield [{ signal: gap, line: 1, column: 1, said: 'the log begins', file: text.file }]

@@ -3,7 +3,7 @@ import { rec, setOf } from '../../../src/core/value.ts'
 import { nodeOf } from '../../../src/logs/who.ts'
 import { named, nodesOf, type Word, word } from './vocabulary.ts'
 
-/** A ring as corosync 3.0 names it, by its representative; before that by an address, which stands for itself. */
+/** corosync 3.0 names a ring by the id of its representative. Earlier versions use its address instead. */
 function formed(rep: string | undefined, seq: string | undefined, fields: object): Named | undefined {
   const sequence = Number(seq)
   if (rep === undefined || !Number.isSafeInteger(sequence)) return undefined
@@ -18,7 +18,7 @@ function numberFor(address: string): number {
 
 const unknown = { joined: null, left: null }
 
-/** Lines that corosync up to 3.0.2 wrote otherwise. */
+/** The messages that have a different format in corosync up to 3.0.2. */
 export const olderWords: readonly Word[] = [
   word('MAIN', 'Corosync Cluster Engine (…): started and ready to provide service.', () => named('LogStart')),
   word('TOTEM', 'A new membership (<older>) was formed. Members<changes>', ([rep, seq, joined, left], short) => {

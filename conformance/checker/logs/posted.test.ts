@@ -9,7 +9,7 @@ import { alone, boot, coarse, formed, lost, type Said } from './testing/logs.ts'
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-posted-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** Node 1 meets 2 and 3, loses 3, and starts anew. */
+/** Node 1 forms a ring with 2 and 3, loses 3, and restarts. */
 const story: readonly Said[] = [
   ...alone(1),
   ...formed(1, { seq: 9, from: { 1: '1.5', 2: '2.5', 3: '3.5' }, before: [1], turns: 'primary' }),

@@ -2,7 +2,7 @@ import pc from 'picocolors'
 import { plain } from '../../../src/report/escape.ts'
 import type { LogJudgement, LogPlace } from './judge.ts'
 
-/** A judgement of logs in words, as the command prints it. */
+/** Formats the result of a log check as the command prints it. */
 export function reportLogs(one: LogJudgement): string {
   const { judged, lines: read, nodes, laws, notes } = one
   const extent = `${judged} line${judged === 1 ? '' : 's'} of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`

@@ -6,7 +6,7 @@ import { textOf } from '../../suites/logs/recorded.ts'
 import { judgeLogs } from './judge.ts'
 import { linesOf, logsOf, type Said } from './testing/logs.ts'
 
-/** Of a ring id corosync writes both numbers in hexadecimal, everywhere else node ids are decimal. */
+/** corosync writes both numbers of a ring id in hexadecimal. Everywhere else, node ids are decimal. */
 const joined = (ring: string): Said[] => [
   'QUORUM Sync members[3]: 10 11 26',
   'QUORUM Sync joined[2]: 10 11',

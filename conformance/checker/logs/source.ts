@@ -2,17 +2,17 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import { type LogText, linesOf } from '../../../src/logs/lines.ts'
 import { type HeardLine, type LogFault, type LogTally, listener } from './listen.ts'
 
-/** The logs of one node, in the order of time. */
+/** The logs of one node, in chronological order. */
 export interface NodeLogs {
   readonly node: NodeId
   readonly texts: readonly LogText[]
-  /** Starts would be told in them; where not, one may lie between any two rings. */
+  /** Whether the logs would show a process start. If not, a restart may lie between any two rings. */
   readonly tellsStarts?: boolean
 }
 
 export type LogItem = (HeardLine | LogFault) & { readonly file: string }
 
-/** One log, read piece by piece into what the laws hear. */
+/** Reads one log in batches, and translates its lines into signals for the monitor. */
 export async function* heardOf(text: LogText, tally: (of: LogTally) => void): AsyncGenerator<LogItem[]> {
   const { file } = text
   const { hear, tally: of } = listener()

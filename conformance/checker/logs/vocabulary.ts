@@ -3,22 +3,22 @@ import { rec, setOf } from '../../../src/core/value.ts'
 import { nodeOf } from '../../../src/logs/who.ts'
 import { readRing } from '../../../src/runtime/ring/ring-name.ts'
 
-/** What one kind of line says. */
+/** The format of one kind of corosync message, and its translation into a signal. */
 export interface Word {
-  /** Lines of this subsystem that begin so are of this kind. */
+  /** A line is of this kind if it has this subsystem and starts with `begins`. */
   readonly subsystem: string
   readonly begins: string
-  /** What the whole line has to be, as it is told to a user, and as a pattern. */
+  /** The format of the whole message: `form` is shown to the user, and `pattern` is matched. */
   readonly form: string
   readonly pattern: RegExp
   /**
-   * `undefined` when a number is larger than can be, null when nothing follows from the line. `short`: corosync may have
-   * cut it off at its end.
+   * Returns the signal, `undefined` if a value is invalid, or null if the line is to be ignored. With `short`, the line may
+   * be truncated.
    */
   readonly says: (groups: readonly string[], short: boolean) => Named | null | undefined
 }
 
-/** As upstream numbers them; 1 is not in use. `Cause` of `spec/totem/evs.mu`. */
+/** The reasons for entering GATHER, as corosync numbers them (1 is unused). The names are `Cause` of `spec/totem/evs.mu`. */
 const causes: Readonly<Record<number, string>> = {
   0: 'ConsensusTimeout',
   2: 'TokenLostInOperational',
@@ -51,19 +51,19 @@ const listSignals: Readonly<Record<ListName, string>> = {
   Members: 'LogMembers',
 }
 
-/** A list of nodes, which corosync writes in lines of up to 64 characters each. */
+/** The signal for a node list. corosync splits such a list into lines of up to 64 characters. */
 export function listSignal(name: ListName, nodes: readonly NodeId[]): Named {
   return named(listSignals[name], { members: setOf(nodes) })
 }
 
-/** Several ids with blanks between them; `undefined` when one of them cannot be, or comes twice. */
+/** Parses node ids separated by spaces. Returns `undefined` if one is invalid or repeated. */
 export function nodesOf(text: string | undefined): NodeId[] | undefined {
   const ids = (text ?? '').split(' ').filter(Boolean).map(nodeOf)
   if (ids.includes(undefined) || new Set(ids).size < ids.length) return undefined
   return ids as NodeId[]
 }
 
-/** Sequences have 64 bits; those that a number holds exactly are enough for any ring. */
+/** Parses a ring sequence. It has 64 bits, but the safe integers are enough for any real ring. */
 function seqOf(text: string | undefined): number | undefined {
   const seq = Number.parseInt(text ?? '', 16)
   return seq <= Number.MAX_SAFE_INTEGER ? seq : undefined
@@ -108,12 +108,12 @@ function formed([of, joined, left]: readonly string[], short: boolean): Named | 
   return withRing('LogFormed', of, { joined: setOf(came), left: setOf(went) })
 }
 
-/** Of a leave that names nobody corosync says 0. */
+/** corosync logs node id 0 for a leave message that names no node. */
 function leave([member]: readonly string[]): Named | null | undefined {
   return member === '0' ? null : withMember('LogLeaveHeard', member)
 }
 
-/** The lines that judge ring formation and quorum, in the words of corosync 3.1. */
+/** The messages about ring formation and quorum that are checked, in the format of corosync 3.1. */
 export const words: readonly Word[] = [
   word('MAIN', 'Corosync Cluster Engine … starting up', () => named('LogStart')),
   word('MAIN', 'Corosync Cluster Engine exiting…', () => null),

@@ -23,7 +23,7 @@ export function fencingsIn(timeline: readonly Entry[]): Run[] {
     (run, next, pause) => {
       const done = ofKind(run, 'fenced', 'fence-received')
       if (!done) return pause > 20 * minute
-      // Hosts tell of one fencing by clocks that differ a little.
+      // Several hosts log one fencing, and their clocks differ slightly.
       return next.at - done.at > (beginning.includes(next.kind) ? 5_000 : 3 * minute)
     },
   )
@@ -41,7 +41,7 @@ export interface Departure {
   readonly witness: string | undefined
   /** Nodes that had left earlier and were not back. */
   readonly absent: readonly NodeId[]
-  /** The first sign: a link that went down, or a late token. */
+  /** The first symptom: a link that went down, or a late token. */
   readonly first: { readonly at: number; readonly told: Told }
   readonly formed: number
 }
@@ -61,7 +61,7 @@ export function idIn(departure: Departure, name: string, timeline: readonly Entr
   return lost.length === 0 || lost.some(({ node }) => sameHost(node, name)) ? ids[0] : undefined
 }
 
-/** The fencing that was under way before the first sign of a departure, and so explains it. */
+/** Finds the fencing that was in progress before the first symptom of a departure, and so explains it. */
 export function fencingBefore(
   departure: Departure,
   fencings: readonly Run[],
@@ -69,7 +69,7 @@ export function fencingBefore(
 ): { readonly id: NodeId; readonly entry: Entry }[] {
   const { first, witness, absent, formed } = departure
   return fencings.flatMap(run => {
-    // A bystander hears of a fencing only when the ring has formed without its target.
+    // An uninvolved node learns of a fencing only when the ring has formed without its target.
     const [report] = run
     const stopFailed = within(timeline, {
       kinds: ['operation-failed'],

@@ -4,32 +4,32 @@ import type { LoggedLine } from '../lines.ts'
 import type { Told } from '../told.ts'
 import { type Happening, happeningOf } from './happenings.ts'
 
-/** The same thing, said once or many times. */
+/** An event that was logged once or repeatedly within an episode. */
 export interface Sign {
-  /** Of numbers that differ the largest. */
+  /** If the repetitions differ in `ms`, this is the one with the largest value. */
   what: Happening
   count: number
-  /** Of packets that were asked for again: how often the same one was. */
+  /** For retransmit lists: the packet that was requested most often, and how often. */
   same?: { readonly packet: string; readonly times: number }
   readonly first: Told
   last: Told
 }
 
-/** From the first sign that something changes to the ring that comes of it, as one node tells it. */
+/** One membership change in the log of one node, from the first symptom to the resulting ring. */
 export interface Episode {
   readonly signs: Sign[]
-  /** Absent where the log ends, or begins anew, before there is one. */
+  /** Absent if the episode ends before a ring is formed. */
   ring?: { readonly name?: string; readonly told: Told }
   joined: readonly NodeId[]
   left: readonly NodeId[]
-  /** Who of them left without a word; `undefined` where the log would not say it. */
+  /** The nodes of `left` that left uncleanly, or `undefined` if the log does not show it. */
   failed?: readonly NodeId[]
   members?: readonly NodeId[]
-  /** They are told once the verdict is: had quorum changed, it would have been said. */
+  /** The final member list was logged. It follows the quorum state, so any change of quorum has been logged too. */
   settled?: true
   quorum?: { readonly has: boolean; readonly told: Told }
   ready?: Told
-  /** The last that is heard in it. */
+  /** The last recognised line of the episode. */
   end?: Told
 }
 
@@ -37,7 +37,7 @@ const mostSigns = 200
 const mostEpisodes = 2_000
 const mostPackets = 1_000
 
-/** Reads one node's lines into episodes; the latest are kept. */
+/** Groups the lines of one node into episodes. Only the latest episodes are retained. */
 export function episodes(): {
   readonly hear: (line: LoggedLine, file: string) => void
   readonly all: () => { readonly episodes: readonly Episode[]; readonly dropped: number }
@@ -46,11 +46,11 @@ export function episodes(): {
   let dropped = 0
   let now = fresh()
   let asked = new Map<string, number>()
-  /** A ring has formed, and its services are being synchronised. */
+  /** The episode whose ring has formed, but whose services are still being synchronised. */
   let unsettled: Episode | undefined
-  /** What corosync said last. */
+  /** The previous corosync message. */
   let said: string | undefined
-  /** The part of a list of members that has been read. */
+  /** The part of a member list that has been read so far. */
   let named: readonly NodeId[] = []
 
   function next(): void {
@@ -63,7 +63,7 @@ export function episodes(): {
     asked = new Map()
   }
 
-  /** One packet that never gets through is another matter than many that are late. */
+  /** Counts retransmit requests per packet, to distinguish one packet that never arrives from many that are late. */
   function again(sign: Sign, packets: readonly string[]): void {
     for (const packet of packets) {
       const times = (asked.get(packet) ?? 0) + 1
@@ -77,14 +77,14 @@ export function episodes(): {
     const known = now.signs.find(one => sameSign(one.what, what))
     const sign = known ?? { what, count: 0, first: told, last: told }
     if (!known && now.signs.length < mostSigns) now.signs.push(sign)
-    // Corosync says in two ways that it could not run.
+    // corosync has two messages for one scheduling pause.
     if (what.kind !== 'stalled' || sign.count === 0 || told.time !== sign.last.time) sign.count++
     sign.last = told
     if ('ms' in what && 'ms' in sign.what && what.ms > sign.what.ms) sign.what = what
     if (what.kind === 'repeated') again(sign, what.packets)
   }
 
-  /** What is told of a ring belongs to the last one, also when the next signs have come before it. */
+  /** Records an event. A message about a ring belongs to the last ring, even if symptoms of the next change precede it. */
   function take(what: Happening, told: Told): void {
     const of = now.ring ? now : (unsettled ?? now)
     if (what.kind !== 'members') named = []
@@ -95,7 +95,7 @@ export function episodes(): {
           unsettled = undefined
         }
         const mine = what.begins ? now : of
-        // A long list goes on in the next line, and one that was cut off does not tell who is together.
+        // A long list continues in the next line. A truncated list does not give the membership.
         named = union(named, what.nodes)
         const whole = [what.nodes, named].find(list => list.length === what.count)
         if (whole) mine.members = union([], whole)
@@ -123,7 +123,7 @@ export function episodes(): {
         of.quorum = { has: what.has, told }
         break
       case 'ready':
-        // Only who left without a word is named.
+        // corosync logs failed nodes only if some left uncleanly, so by now the default is none.
         of.ready = told
         of.failed ??= []
         unsettled = undefined
@@ -153,7 +153,7 @@ export function episodes(): {
   }
 }
 
-/** As far as a line gives a reason, without what stands around it. */
+/** Extracts the reason from an error message. */
 function reasonIn(said: string): string {
   return (/failed to load for reason '(.*)'/.exec(said)?.[1] ?? said.replace(/^parse error in config: /, '')).trim()
 }
@@ -166,7 +166,7 @@ function union(some: readonly NodeId[], more: readonly NodeId[]): readonly NodeI
   return more.length === 0 ? some : [...new Set([...some, ...more])].sort((a, b) => a - b)
 }
 
-/** Numbers may differ: how late, how long, which packets. */
+/** Tests whether two events are repetitions. Their delays, durations and packet numbers may differ. */
 function sameSign(one: Happening, other: Happening): boolean {
   if (one.kind !== other.kind) return false
   const counted = ['late', 'lost', 'stalled', 'repeated']

@@ -2,18 +2,18 @@ import type { NodeId } from '../../core/machine.ts'
 import type { LogLine } from '../../formats/corosync-log.ts'
 import { idsIn } from '../who.ts'
 
-/** What a line tells somebody who wants to know what happened to a cluster. */
+/** The event that a corosync message reports, for the diagnosis of an incident. */
 export type Happening =
   | { readonly kind: 'started'; readonly version: string }
-  /** `why`: what it said just before, if it did not end well. */
+  /** `why` is the preceding message, if corosync exited with an error status. */
   | { readonly kind: 'stopped'; readonly status: string | undefined; readonly why?: string }
   | { readonly kind: 'link'; readonly node: NodeId; readonly link: number; readonly up: boolean }
   | { readonly kind: 'unlinked'; readonly node: NodeId }
   | { readonly kind: 'interface'; readonly up: boolean }
-  /** The token has not come for so long; then it is lost. */
+  /** The token has not been received for `ms` milliseconds. `lost` is the token timeout. */
   | { readonly kind: 'late'; readonly ms: number }
   | { readonly kind: 'lost'; readonly timeout: number | undefined }
-  /** The machine did not let corosync run for so long. */
+  /** The corosync process was not scheduled for `ms` milliseconds. */
   | { readonly kind: 'stalled'; readonly ms: number }
   | { readonly kind: 'repeated'; readonly packets: readonly string[] }
   | { readonly kind: 'deaf' }
@@ -23,21 +23,21 @@ export type Happening =
       readonly joined: readonly NodeId[]
       readonly left: readonly NodeId[]
     }
-  /** Who left without a word. */
+  /** The nodes that left uncleanly, without a leave message. */
   | { readonly kind: 'failed'; readonly nodes: readonly NodeId[] }
-  /** `begins`: services are about to be synchronised with them. Of `count` members a line may name only some. */
+  /** With `begins`, service synchronisation is about to start. A line may list only some of the `count` members. */
   | { readonly kind: 'members'; readonly count: number; readonly nodes: readonly NodeId[]; readonly begins: boolean }
   | { readonly kind: 'came'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'gone'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'quorum'; readonly has: boolean }
   | { readonly kind: 'ready' }
   | { readonly kind: 'shut down'; readonly node: NodeId | undefined }
-  /** `limit`: for how many milliseconds at most. */
+  /** `limit` is the longest wait, in milliseconds. */
   | { readonly kind: 'waits'; readonly what: string; readonly limit?: number }
-  /** Packets that are not of this cluster, or not with its key. */
+  /** Packets were received from another cluster, or with another key. */
   | { readonly kind: 'strange' }
   | { readonly kind: 'too big' }
-  /** Of a redundant ring of corosync 2. */
+  /** A redundant ring of corosync 2 was marked as faulty. */
   | { readonly kind: 'machine'; readonly text: string }
 
 type Reading = readonly [subsystem: string, pattern: RegExp, says: (groups: readonly string[]) => Happening]

@@ -3,17 +3,17 @@ import type { NodeSnapshot, Story, StoryStep } from '../../report/story.ts'
 import type { IncidentEvent } from './chapter.ts'
 import type { Incident } from './incident.ts'
 
-/** More lanes fit on no screen. */
+/** More lanes do not fit on a screen. */
 const mostLanes = 40
 
-/** An incident as a diagram of space and time: a lane for each node that a log speaks of. */
+/** Draws an incident as a space-time diagram, with a lane for each node that a log mentions. */
 export function pictureOf(title: string, { tellers, events, answers, causes }: Incident): Story {
   const telling = new Set(tellers.map(({ node }) => node))
   const all = [...new Set([...telling, ...events.flatMap(({ members = [] }) => members)])].sort((a, b) => a - b)
   const nodes = all.length > mostLanes ? all.filter(id => telling.has(id)).slice(0, mostLanes) : all
   const start = nodes.map((): NodeSnapshot => ({ up: true, phase: '', fields: {} }))
   const pictures = [...start]
-  /** Whom each node with a log was with when it last told. */
+  /** The last membership that each node has logged. */
   const rings = new Map<NodeId, readonly NodeId[]>()
   let quorate = new Map<NodeId, boolean>()
   const begin = events.map(one => one.at).find(at => at !== undefined) ?? 0
@@ -33,7 +33,7 @@ export function pictureOf(title: string, { tellers, events, answers, causes }: I
       const fields = { members: members.join(' ') }
       for (const id of members) set(id, { up: true, phase: phaseOf(quorate.get(id)), fields })
       for (const id of by) rings.set(id, members)
-      // Of who has no log here it is only known that nobody hears it.
+      // For a node without a log, it is only known whether another node has it in its ring.
       const heard = new Set([...rings.values()].flat())
       for (const id of event.left ?? [])
         if (!heard.has(id) && !telling.has(id)) set(id, { up: false, phase: '', fields: {} })

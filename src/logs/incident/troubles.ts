@@ -5,7 +5,7 @@ import { cutOff } from './losses.ts'
 import { patience, signs, toldBy } from './signs.ts'
 import { nodes, sequenceOf } from './words.ts'
 
-/** What is wrong although nobody has left. */
+/** Diagnoses the problems other than the loss of a node. */
 export function troubles({ parts }: Chapter): Statement[] {
   return parts.flatMap(part => [
     ...missedToken(part),
@@ -22,7 +22,7 @@ export function troubles({ parts }: Chapter): Statement[] {
   ])
 }
 
-/** The token was missed, and yet no line tells that somebody left. */
+/** Diagnoses a late or lost token when no line shows that a node left. */
 function missedToken(part: Part): Statement[] {
   const { episode } = part
   const late = [...signs(part, 'late'), ...signs(part, 'lost')][0]
@@ -59,7 +59,7 @@ function missedToken(part: Part): Statement[] {
   ]
 }
 
-/** The machine stood still, and yet no line tells that somebody left. */
+/** Diagnoses a scheduling pause when no line shows that a node left. */
 function standstill(part: Part): Statement[] {
   const [stalled] = signs(part, 'stalled')
   if (!stalled || part.episode.left.length > 0) return []
@@ -115,7 +115,7 @@ function packets(part: Part): Statement[] {
 function unsynchronised({ episode, previous, next }: Part): Statement[] {
   const { ring, ready, settled, end } = episode
   if (!ring?.name || ready || settled || next) return []
-  // An excerpt that lacks these lines after the ring before has been filtered.
+  // If the previous ring lacks these lines too, the excerpt has been filtered.
   if (previous?.ring && !previous.ready && !previous.settled && !episode.members) return []
   const waited = ring.told.at !== undefined && end?.at !== undefined ? end.at - ring.told.at : 0
   const how =
@@ -125,7 +125,7 @@ function unsynchronised({ episode, previous, next }: Part): Statement[] {
   return [{ text: `The ring has formed, but ${how}, and everything above corosync is blocked.`, told: [ring.told] }]
 }
 
-/** Each ring has a number, four higher than the last: they tell of rings that the log does not have, too. */
+/** Detects a flapping membership. The sequence rises by four per ring, so it also counts rings that the log omits. */
 function restless({ episode, previous }: Part): Statement[] {
   const [from, to] = [previous?.ring, episode.ring]
   if (!from?.name || !to?.name || from.told.at === undefined || to.told.at === undefined) return []

@@ -2,18 +2,18 @@ import type { NodeId } from '../../../../src/core/machine.ts'
 import { asNodeLogs } from '../../../suites/logs/recorded.ts'
 import type { NodeLogs } from '../source.ts'
 
-/** What a line says, and who of corosync says it: `TOTEM entering COMMIT state.` */
+/** A corosync message, preceded by its subsystem: `TOTEM entering COMMIT state.` */
 export type Said = string
 
-/** A ring as one node's log tells of it. `from`: of each member its ring before; those with the same one move together. */
+/** A ring as one node logs it. `from` has the previous ring of each member; members with the same one move together. */
 interface RingTold {
   readonly seq: number
   readonly from: Readonly<Record<NodeId, string>>
   /** The members of this node's last ring; none after a start. */
   readonly before: readonly NodeId[]
-  /** Whose leaves were heard. */
+  /** The nodes whose leave messages were received. */
   readonly leaves?: readonly NodeId[]
-  /** Whether the verdict turns with it. */
+  /** The new quorum state, if it changes with this ring. */
   readonly turns?: 'primary' | 'non-primary'
 }
 
@@ -26,7 +26,7 @@ export const boot = (node: NodeId, seq = 1): Said[] => [
   'TOTEM entering GATHER state from 15(interface change).',
 ]
 
-/** What a node with `debug: on` says from the moment that gathering is over. */
+/** The messages that a node with `debug: on` logs from the end of the GATHER state. */
 export function formed(node: NodeId, { seq, from, before, leaves = [], turns }: RingTold): Said[] {
   const members = Object.keys(from).map(Number)
   const hex = seq.toString(16)
@@ -67,7 +67,7 @@ export const lost = [
   gather('0(consensus timeout)'),
 ]
 
-/** A line of `debug`, or one that is always there. */
+/** Matches the messages that are logged even without `debug`. */
 const always = /^QUORUM|^TOTEM A |^TOTEM Failed|^MAIN Co/
 
 /** A message as a line of a log file. */
