@@ -1,13 +1,13 @@
 import type { LoggedLine, LogText } from './lines.ts'
 
 export interface Overheard {
-  /** To be read once and in order, as far as their reader likes. */
+  /** The logs, to be read once and in order. The reader may stop early. */
   readonly texts: readonly Required<LogText>[]
-  /** Reads what that reader has left. */
+  /** Reads the lines that the reader has not consumed. */
   readonly finish: () => Promise<void>
 }
 
-/** Logs for one reader, of which `hear` gets every line too, so that they are parsed once for both. */
+/** Wraps logs so that `hear` receives every line that their reader does. The lines are parsed once for both. */
 export function overheard(
   logs: readonly Required<LogText>[],
   hear: (line: LoggedLine, file: string) => void,
@@ -20,7 +20,7 @@ export function overheard(
   }
   const texts = logs.map(log => {
     const rest = heard(log)
-    // Without `return`, a reader that stops does not close it.
+    // The iterator has no `return`, so a reader that stops early does not close the generator.
     return { ...log, lines: () => ({ [Symbol.asyncIterator]: () => ({ next: () => rest.next() }) }) }
   })
   async function finish(): Promise<void> {
@@ -28,7 +28,7 @@ export function overheard(
       try {
         for await (const _ of text.lines());
       } catch {
-        // The judgement says what is wrong with it.
+        // The log checker reports the read error.
       }
   }
   return { texts, finish }

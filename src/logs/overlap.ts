@@ -1,10 +1,10 @@
 import type { LoggedLine, LogText } from './lines.ts'
 import { type HostLog, linesIn, secondOf } from './survey.ts'
 
-/** So many lines are remembered at least. */
+/** At least this many recent lines are retained to detect duplicates. */
 const mostSeen = 50_000
 
-/** The logs of one node, to be read once and in order: what overlapping excerpts repeat is read the first time only. */
+/** Removes the lines that overlapping excerpts of one node repeat. The results must be read once and in order. */
 export function withoutOverlap(logs: readonly HostLog[]): Required<LogText>[] {
   const isNew = newLines()
   return inOrder(logs).map(log => ({
@@ -21,7 +21,7 @@ export function withoutOverlap(logs: readonly HostLog[]): Required<LogText>[] {
   }))
 }
 
-/** As given, except that a log which reaches into one given before it comes first. */
+/** Keeps the given order, except that a log is moved before one that it overlaps and that begins later. */
 function inOrder(logs: readonly HostLog[]): HostLog[] {
   const ordered: HostLog[] = []
   for (const log of logs) {
@@ -32,7 +32,7 @@ function inOrder(logs: readonly HostLog[]): HostLog[] {
   return ordered
 }
 
-/** Corosync may say the same twice within a second. A repetition begins only with an excerpt, or where time goes back. */
+/** Detects duplicates. corosync may repeat a message within a second, so they begin only with an excerpt or where time goes back. */
 function newLines(): (line: LoggedLine, beginsExcerpt: boolean) => boolean {
   let [seen, older] = [new Keys(), new Keys()]
   let latest = Number.NEGATIVE_INFINITY
@@ -51,7 +51,7 @@ function newLines(): (line: LoggedLine, beginsExcerpt: boolean) => boolean {
   }
 }
 
-/** Hashed only when one is looked for, which in a log without overlaps is hardly ever. */
+/** A set that hashes its keys only at the next lookup, since a log without overlaps needs hardly any. */
 class Keys {
   readonly #hashed = new Set<string>()
   readonly #waiting: string[] = []

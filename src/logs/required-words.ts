@@ -1,16 +1,16 @@
-/** Texts of which a match contains at least one. */
+/** Literal strings, of which every match of a pattern contains at least one. */
 type Words = readonly string[]
 
 /**
- * A quick test that passes every line in which one of the patterns matches somewhere, and few others: it looks for the
- * literal words that they cannot do without.
+ * Builds a fast prefilter that accepts every line that one of the patterns matches, and few others. It searches for the
+ * literal strings that the patterns require.
  */
 export function quickTest(patterns: readonly RegExp[]): RegExp {
   const words = new Set(patterns.flatMap(requiredWords))
   return new RegExp([...words].map(word => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|'))
 }
 
-/** Has the empty word, which is in every line, where a pattern needs no literal or is not understood. */
+/** The result includes the empty string, which is in every line, if the pattern requires no literal or is not understood. */
 export function requiredWords(pattern: RegExp): Words {
   if (/[iuv]/.test(pattern.flags)) return ['']
   const tokens = pattern.source.match(token) ?? []
@@ -46,7 +46,7 @@ const quantifier = /^(?:[?*+]|\{\d)/
 const lookaround = /^\(\?<?[=!]/
 const literal = /^(?:[^.^$([\\]|\\\W)$/
 
-/** The commonest word decides how many lines pass. One with a capital is rarer than its length suggests. */
+/** Picks the more selective set, by its most common word. A word with a capital is rarer than its length suggests. */
 function rarer(one: Words, other: Words): Words {
   const rarity = (words: Words) => Math.min(...words.map(word => word.length + (/[A-Z].{4}/.test(word) ? 8 : 0)))
   return rarity(other) > rarity(one) ? other : one

@@ -2,14 +2,14 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { logLine } from '../formats/corosync-log.ts'
 import type { LoggedLine } from './lines.ts'
 
-/** Lines that are not empty, and bytes of all when they are packed. */
+/** The limits on the number of non-empty lines, and on their compressed size. */
 const most = { lines: 5_000_000, bytes: 2 ** 30 }
-/** About so many characters are packed at a time. */
+/** The approximate number of characters that are compressed at a time. */
 const blockSize = 2 ** 16
 
 type Row = readonly [text: string, number: number, times: number, flags: number]
 
-/** The last line first. Lines wait packed, since as objects they take some fifty times the memory. */
+/** Yields the lines in reverse order. They are buffered in compressed form, since objects take some fifty times the memory. */
 export async function* reversed(batches: AsyncIterable<readonly LoggedLine[]>): AsyncGenerator<LoggedLine[]> {
   const blocks: Uint8Array[] = []
   let open: LoggedLine[] = []

@@ -43,7 +43,7 @@ async function* cut(text: string, size: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
 }
 
-/** What each reader of logs makes of one. */
+/** The results of all log readers for one log. */
 async function readings(pieces: () => AsyncIterable<Uint8Array>): Promise<unknown> {
   const text = { file: 'log', pieces }
   const notes: string[] = []

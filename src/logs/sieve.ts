@@ -11,18 +11,18 @@ import { quickTest } from './required-words.ts'
 import { tellsEvent, wordingsOf } from './timeline/read.ts'
 import { transitionPatterns, transitionPrograms } from './transitions.ts'
 
-/** So many bytes pass as they are: a file is recognised by them, and a posted excerpt is no longer. */
+/** This many initial bytes are not filtered. They identify the type of the file, and cover any posted excerpt. */
 const untouchedBytes = 2 ** 18
 
 /**
- * A log in which the lines that no reader has a use for are empty, so that the others keep their numbers. A line is emptied
- * only if it has a usual prefix: whatever looks different is left to the readers.
+ * Filters a log by emptying the lines that no reader uses, so that the others keep their line numbers. A line is emptied
+ * only if it has a known prefix; all other lines are left to the readers.
  */
 export async function* sieved(pieces: Pieces, untouched = untouchedBytes): AsyncGenerator<Uint8Array> {
   const useOf = uses()
   let read = 0
   let rest = ''
-  /** Lines were left out since the last that was kept, and this was the last of them. */
+  /** The number of lines emptied since the last retained one. `last` is the latest of them. */
   let emptied = 0
   let last = ''
 
@@ -60,22 +60,22 @@ export async function* sieved(pieces: Pieces, untouched = untouchedBytes): Async
   const end = rest === '' ? '\n'.repeat(emptied) : flushed(rest)
   if (end !== '') yield Buffer.from(end, 'latin1')
 
-  /** A last line without an end is kept, since the report counts those. */
+  /** An unterminated last line is retained, since the report counts those. */
   function flushed(line: string): string {
     return emptied > 0 ? `${'\n'.repeat(emptied - 1)}${last}\n${line}` : line
   }
 }
 
-/** One byte more than is read, so that the reader still sees that the line was too long. */
+/** Truncates a line to one byte over the limit, so that the reader still sees that it was too long. */
 function bounded(line: string): string {
   return line.length > longestLine ? line.slice(0, longestLine + 1) : line
 }
 
-/** Syslog and the journal, pacemaker.log from 2.0, and that of 1.1. Each captures host and program. */
+/** The prefixes of syslog and the journal, and of pacemaker.log in 2.0 or later and in 1.1. Each captures host and program. */
 const prefix = new RegExp(
   String.raw`^${logTime} (?:([\w.-]{1,80} [^\s:[]{1,120})(?:\[\d+\])?: |([\w.-]{1,80} [\w-]{1,40}) *\[\d+\] +\([\w@.:-]+\)\s|\[\d+\] ([\w.-]{1,80} +[\w-]{1,40}): )`,
 )
-/** What `plainLine` and `linesOf` mend before a line is read. */
+/** Detects the damage that `plainLine` and `linesOf` repair before a line is parsed. */
 function isDamaged(text: string): boolean {
   return text.includes('\0') || text.includes('\u00a0') || text.includes('\\[')
 }
@@ -85,10 +85,10 @@ const mayBeLost = quickTest([lost])
 const transition = quickTest(transitionPatterns)
 const mostWriters = 10_000
 
-/** `from`: where the prefix ends. */
+/** Tests whether a line is needed. `from` is the offset at which its prefix ends. */
 type Test = (line: string, from: number) => boolean
 
-/** Only an `unusual` line may be damaged, coloured or tell of lost lines: that is seen much faster in a whole piece. */
+/** Classifies lines. Only `unusual` ones may be damaged, coloured or report lost lines, which is faster to test per chunk. */
 function uses(): (line: string, unusual: boolean) => 'some' | 'none' | 'unknown' {
   const writers = new Map<string, Test>()
   return (raw, unusual) => {
@@ -104,12 +104,12 @@ function uses(): (line: string, unusual: boolean) => 'some' | 'none' | 'unknown'
     if (corosyncTag.test(line) && logLine(line)) return 'some'
     const known = writers.get(writer)
     if (known) return known(line, found[0].length) ? 'some' : 'none'
-    // The reader decides whose line it is: `node 1: ` in Muster's own log only looks like a host and a program.
+    // `programLine` identifies the program: `node 1: ` in Muster's own log only looks like a host and a program.
     const program = programLine(line)?.program
     if (program === undefined) return 'unknown'
     const test = testFor(program)
     if (writers.size >= mostWriters) return test(line, found[0].length) ? 'some' : 'none'
-    // A copy, since a slice would keep its whole piece in memory.
+    // The key is copied, since a slice would keep its whole chunk in memory.
     writers.set(Buffer.from(writer).toString(), test)
     // The first line of a program shows that what follows is not the start of an excerpt.
     return 'some'

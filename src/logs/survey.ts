@@ -10,31 +10,31 @@ import { whoWrites } from './who.ts'
 /** The lines of one host in a file, and how they are to be read. */
 export interface HostLog {
   readonly text: LogText
-  /** As its lines call it; `undefined` where they do not. */
+  /** The host name in the lines, or `undefined` if they have none. */
   readonly host: string | undefined
   /** The file has lines of other hosts, too. */
   readonly shared: boolean
-  /** Empty lines, which name no host, count as its own. */
+  /** Empty lines, which name no host, are attributed to this log. */
   readonly hasRest: boolean
-  /** Every line stands twice: corosync wrote to syslog and to stderr, and the journal has both. One of the two is read. */
+  /** Every line occurs twice, because corosync wrote to syslog and to stderr and the journal has both. Only one copy is read. */
   readonly twice: boolean
   readonly newestFirst: boolean
-  /** Who wrote it, if its lines tell; else all who may have. */
+  /** The node that wrote the log, if the lines identify it. Otherwise `maybe` has the candidates. */
   readonly node: NodeId | undefined
   readonly maybe: ReadonlySet<NodeId> | undefined
   readonly others: ReadonlySet<NodeId>
-  /** It has lines in which a start would be told. */
+  /** The log has `MAIN` messages, so it would show a process start. */
   readonly tellsStarts: boolean
   /** The file has no line of corosync. */
   readonly ringless: boolean
-  /** What other programs say in the file, whatever their host. */
+  /** The events of other programs in the file, from all hosts. */
   readonly programs: FileEntries
-  /** Of corosync's first and last line, as `secondOf` has it; NaN without times. */
+  /** The times of corosync's first and last line, as `secondOf` returns them, or NaN without timestamps. */
   readonly from: number
   readonly until: number
 }
 
-/** So many lines are looked at to tell how a file is ordered, and whether it has each line twice. */
+/** The number of lines per host that are sampled to detect reversed order and duplicated lines. */
 const sample = 2_000
 const mostHosts = 384
 
@@ -52,7 +52,7 @@ interface Looked {
   last?: string
 }
 
-/** Looks through a file once: whose lines it has, and in which form. `note` is told what was not read. */
+/** Scans a file once to find its hosts and their log formats. `note` receives a message for each part that was not read. */
 export async function survey(text: LogText, note?: (text: string) => void): Promise<HostLog[]> {
   const hosts = new Map<string | undefined, Looked>()
   const unread: string[] = []
@@ -67,12 +67,12 @@ export async function survey(text: LogText, note?: (text: string) => void): Prom
         reached = line.number
       }
   } catch (error) {
-    // With lines of corosync, the judgement says it.
+    // If the file has corosync lines, the log checker reports the error.
     if (hosts.size === 0) unread.push(`it cannot be read beyond line ${reached}: ${(error as Error).message}`)
   }
   if (cut > 0) unread.push(`only the first ${longestLine} bytes of a line are read; lines that are longer: ${cut}`)
   for (const one of unread) note?.(`${text.file}: ${one}`)
-  // Lines without a host are those of the only one that there is.
+  // The file is shared if it has several hosts, or lines both with and without a host.
   const named = [...hosts.keys()].filter(host => host !== undefined)
   const programs = reader.all()
   const ringless = hosts.size === 0
@@ -99,7 +99,7 @@ function ends(one: Looked): number[] {
   return [one.first, one.last].map(text => secondOf(text ?? '') ?? Number.NaN)
 }
 
-/** When a line was written, without the year and the fraction that only some forms of a log have. */
+/** The time of a line in seconds, ignoring the year and the fraction, which only some log formats have. */
 export function secondOf(text: string): number | undefined {
   const time = timeIn(text)
   if (time === last.time) return last.second
@@ -108,7 +108,7 @@ export function secondOf(text: string): number | undefined {
   return last.second
 }
 
-/** In a flood of lines, many in a row have the same time. */
+/** Caches the last result, since many consecutive lines of a burst have the same time. */
 let last: { readonly time?: string | undefined; readonly second?: number | undefined } = {}
 
 function look(line: LoggedLine, found: LogLine, hosts: Map<string | undefined, Looked>): void {
@@ -138,7 +138,7 @@ function first(host: string | undefined): Looked {
   }
 }
 
-/** The lines of this host alone, the oldest first, each once; and what lies between them. */
+/** Yields the lines of this host and the gaps between them, oldest first and without duplicates. */
 export function linesIn(log: HostLog): AsyncGenerator<LoggedLine[]> {
   const wanted = (line: LoggedLine) => {
     const { found } = line

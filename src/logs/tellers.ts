@@ -6,19 +6,19 @@ import type { HostLog } from './survey.ts'
 export interface Teller {
   readonly logs: readonly HostLog[]
   readonly node: NodeId
-  /** Whose logs they may be as well; its lines do not tell. */
+  /** The candidates for `node`, if the lines do not identify it. */
   readonly maybe: readonly NodeId[]
-  /** Nothing tells whose logs they are: `node` is any that fits. */
+  /** Whether the node is identified. If not, `node` is any id that is consistent with the logs. */
   readonly known: boolean
 }
 
-/** A log, and whose it is where the user says it. */
+/** A log, with its node id if the user specified one. */
 export interface GivenLog {
   readonly log: HostLog
   readonly told: NodeId | undefined
 }
 
-/** Names, addresses and host names with or without a domain, as the nodelist has them. */
+/** Returns a lookup of node ids by the names and addresses of the nodelist. A host name may lack its domain. */
 export function namesIn(conf: CorosyncConf | undefined): (host: string | undefined) => NodeId | undefined {
   const all = (conf?.nodes ?? []).flatMap(({ id, name, address }) =>
     [...(name ? [name] : []), address].map(one => [one.toLowerCase(), id] as const),
@@ -38,7 +38,7 @@ interface Group {
   readonly others: ReadonlySet<NodeId>
 }
 
-/** Which node wrote which log. `unknown`: the first log of which that can neither be told nor be left open. */
+/** Determines which node wrote each log. If no consistent assignment exists, `unknown` is a log without a node. */
 export function tellersOf(
   given: readonly GivenLog[],
   nodeOf: (host: string | undefined) => NodeId | undefined,
@@ -75,19 +75,19 @@ export function tellersOf(
   return { tellers: ringless.length > 0 ? [...tellers, { logs: ringless, node: 0, maybe: [], known: false }] : tellers }
 }
 
-/** Without the logs that have no line of corosync: those belong to no node id, and stand together as node 0. */
+/** Omits the logs without corosync lines, which have no node id and are grouped as node 0. */
 export function ringTellers(tellers: readonly Teller[]): Teller[] {
   return tellers.filter(({ node }) => node !== 0)
 }
 
-/** A log that names no members fits any node but those of whom it speaks. */
+/** Returns the lowest unused ids. A log without member lists fits any node that it does not name as a peer. */
 function freeIds(count: number, used: (id: NodeId) => boolean): NodeId[] {
   const ids: NodeId[] = []
   for (let id = 1; ids.length < count; id++) if (!used(id)) ids.push(id)
   return ids
 }
 
-/** Gives each one of its choices, no two the same. Those who could be exchanged were always together: it does not matter how. */
+/** Assigns distinct ids by bipartite matching. Any matching will do, since interchangeable nodes were always in one ring. */
 function chooseEach(choices: readonly (readonly NodeId[])[]): NodeId[] | undefined {
   const holders = new Map<NodeId, number>()
   function place(i: number, tried: Set<NodeId>): boolean {

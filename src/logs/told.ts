@@ -1,4 +1,4 @@
-/** Where a log says it. `at`: milliseconds by the log's own clock. */
+/** The position and time of a log line. `at` is in milliseconds, by the log's own clock. */
 export interface Told {
   readonly file: string
   readonly line: number
@@ -6,7 +6,7 @@ export interface Told {
   readonly at?: number
 }
 
-/** Something that follows from lines, and from which. */
+/** A conclusion, with the log lines that support it. */
 export interface Statement {
   readonly text: string
   readonly told: readonly Told[]

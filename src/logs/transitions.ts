@@ -2,32 +2,32 @@ import { inputName } from '../formats/input/series.ts'
 import { millisecondsOf, timeIn } from '../formats/log-times.ts'
 import { type LoggedLine, type LogText, linesOf } from './lines.ts'
 
-/** A transition, as Pacemaker's scheduler and controller tell it. */
+/** A transition, as Pacemaker's scheduler and controller log it. */
 export interface LoggedTransition {
   readonly number: number
-  /** The name of its input without folder and ending: `pe-input-7`. */
+  /** The name of its input without folder and extension: `pe-input-7`. */
   readonly input: string
   readonly file: string
   readonly line: number
   readonly host: string | undefined
   /** Seconds, by the log's clock and zone. */
   readonly at: number | undefined
-  /** An input that equals the last one is not saved again: then this is the transition that it was saved for. */
+  /** An input that equals the previous one is not saved again. In that case, this is the transition that it was saved for. */
   readonly repeats: LoggedTransition | undefined
-  /** The scheduler's summary, and the actions that the controller began in their order; each with its line. */
+  /** The steps of the scheduler's summary, and the actions that the controller initiated, in order and with line numbers. */
   readonly planned: Map<string, number>
   readonly initiated: Map<string, number>
-  /** Lines of it may be missing. */
+  /** Some lines of the transition may be missing. */
   gaps: boolean
-  /** How many actions it had, pseudo-actions included, where all of them were carried out. */
+  /** The number of actions, including pseudo-actions, if all of them were carried out. */
   completed?: number
 }
 
 export interface TransitionLog {
   readonly transitions: LoggedTransition[]
-  /** Transitions with other inputs than the wanted ones. */
+  /** The number of transitions whose inputs are not wanted. */
   others: number
-  /** Whether it has such lines at all: it may be filtered, or of a version that words them otherwise. */
+  /** Whether the log has such lines at all. It may be filtered, or from a version with other messages. */
   plans: boolean
   initiates: boolean
 }
@@ -58,18 +58,18 @@ const ended = /Transition (\d+) \(Complete=(\d+), Pending=0, Fired=0, Skipped=0,
 export const transitionPatterns: readonly RegExp[] = [summary, calculated, initiating, fencing, ended]
 export const transitionPrograms: RegExp = /pacemaker-(?:sched|contr)|pengine|crmd/
 
-/** What is kept of a log at most. */
+/** The limits on the lines and hosts that are retained from one log. */
 const most = { lines: 1_000_000, hosts: 1_000 }
 
-/** Of one host. */
+/** The state of the parser for one host. */
 interface Reading {
   planned: Map<string, number>
-  /** Something is known to stand right before the summary. */
+  /** The log has no gap directly before the summary, so the summary is complete. */
   whole: boolean
   current?: LoggedTransition
 }
 
-/** The transitions in a log whose inputs are `wanted`. Throws where it cannot be read, or has too much of them. */
+/** Reads the transitions whose inputs are `wanted` from a log. Throws if the log is unreadable or exceeds the limits. */
 export async function transitionsIn(text: LogText, wanted: ReadonlySet<string>): Promise<TransitionLog> {
   const log: TransitionLog = { transitions: [], others: 0, plans: false, initiates: false }
   const hosts = new Map<string | undefined, Reading>()
@@ -113,7 +113,7 @@ export async function transitionsIn(text: LogText, wanted: ReadonlySet<string>):
     log.initiates ||= action !== undefined
     if (step) keep(of.planned, step)
     else if (found) begin(of, line, host, found)
-    // After a gap it may be of a later transition.
+    // After a gap, an action may belong to a later transition.
     else if (action && of.whole && of.current && wanted.has(of.current.input)) keep(of.current.initiated, action)
     else if (end && of.current?.number === Number(end[1])) of.current.completed = Number(end[2])
   }

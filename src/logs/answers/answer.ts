@@ -5,7 +5,7 @@ import { say } from '../timeline/say.ts'
 import { within } from '../timeline/timeline.ts'
 import type { Statement } from '../told.ts'
 
-/** Why something happened to a node, a resource or a ticket. */
+/** An explanation of why something happened to a node, a resource or a ticket. */
 export interface Answer {
   readonly kind:
     | 'fencing'
@@ -21,18 +21,18 @@ export interface Answer {
   /** One or two sentences. */
   readonly text: string
   readonly chain: readonly Link[]
-  /** What the input cannot tell, and which file would. */
+  /** The questions that the input leaves open, each with where to look. */
   readonly unknown: readonly string[]
 }
 
 export interface Link extends Statement {
-  /** `context` was logged at about that time; no line says that it is a cause. */
+  /** A `context` link was logged at about the same time, but no line names it as a cause. */
   readonly role: 'context' | 'trigger' | 'decision' | 'fencing' | 'recovery' | 'outage'
-  /** It follows from the order of lines, and no line says it. */
+  /** The link is inferred from the order of the lines, and no line states it. */
   readonly inferred?: true
 }
 
-/** `minor`: old or routine, so that it comes after all others. */
+/** An answer with its time. A `minor` one is about an old or routine event, and is sorted after all others. */
 export type DatedAnswer = Answer & { readonly at: number; readonly minor?: boolean }
 
 /** The timeline, and the entries that an answer has accounted for. */
@@ -44,7 +44,7 @@ export interface Evidence {
 export const minute = 60_000
 const mostLinks = 8
 
-/** Links for these entries, each text once; they count as accounted for. */
+/** Makes one link for each distinct text of the entries, and marks the entries as used. */
 export function links({ used }: Evidence, role: Link['role'], entries: readonly (Entry | undefined)[]): Link[] {
   const byText = new Map<string, Link>()
   for (const entry of entries) {
@@ -65,7 +65,7 @@ export function dated({ at, told: { time } }: Entry): Pick<DatedAnswer, 'at' | '
   return { at, ...(time !== undefined && { time }) }
 }
 
-/** Trouble of a host shortly before. */
+/** The latest host problem of each kind in the two minutes before `until`. */
 export function hostTrouble({ timeline }: Evidence, node: string, until: number): Entry[] {
   const kinds = [
     'load',
@@ -93,7 +93,7 @@ export function outage(
   return [{ role: 'outage', text, told: [first.told, last.told], inferred: true }]
 }
 
-/** Where resources run again, as a sentence that follows another. */
+/** A sentence on where resources were started or promoted, to be appended to another. */
 export function sayStarted(started: readonly Entry[]): string {
   if (started.length === 0) return ''
   const names = [...new Set(started.map(({ resource }) => resource ?? ''))]
@@ -107,7 +107,7 @@ export function sayStarted(started: readonly Entry[]): string {
   return ` Then ${places.join(', and ')}.`
 }
 
-/** Names keep their case at the start of a sentence. */
+/** Turns a clause into a sentence. Only known first words are capitalised, so that names keep their case. */
 export function sentence(clause: string): string {
   return `${clause.replace(/^(?:the|this|an|a|no|nobody|fencing|ticket|on|its)\b(?=\s)/, word => word.charAt(0).toUpperCase() + word.slice(1))}.`
 }

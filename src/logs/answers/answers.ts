@@ -23,14 +23,14 @@ const gravity: Readonly<Record<Answer['kind'], number>> = {
   host: 4,
 }
 
-/** The gravest first, and of those the latest. */
+/** Derives the answers from the timeline, sorted by severity and then the latest first. */
 export function answersOf(
   timeline: readonly Entry[],
   fencings: readonly Run[],
   departures: readonly Departure[],
 ): Answer[] {
   const evidence: Evidence = { timeline, used: new Set() }
-  // In this order: each leaves to the next what it does not account for.
+  // The order matters: each analysis skips the entries that earlier ones have used.
   const all = [
     ...fencings.map(run => fencingAnswer(run, evidence, departures)),
     ...resetAnswers(evidence),
@@ -47,7 +47,7 @@ export function answersOf(
     .map(({ at, minor, ...answer }) => ({ ...answer, chain: inTimeOrder(answer.chain, times) }))
 }
 
-/** Within a second the stages keep their order, since some logs have no fractions. A link without a time keeps its place. */
+/** Sorts links by whole seconds, since some logs have no fractions. A link without a time stays after its predecessor. */
 function inTimeOrder(chain: readonly Link[], times: ReadonlyMap<Told, number>): Link[] {
   let second = Number.NEGATIVE_INFINITY
   const timed = chain.map(link => {

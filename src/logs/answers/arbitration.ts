@@ -3,7 +3,7 @@ import { say } from '../timeline/say.ts'
 import { ofKind, type Run, runsOf, shortName, within } from '../timeline/timeline.ts'
 import { type DatedAnswer, dated, type Evidence, inferred, links, minute, sentence } from './answer.ts'
 
-/** What booth and the quorum device decided. */
+/** Explains the decisions of booth and of the quorum device. */
 export function arbitrationAnswers(evidence: Evidence): DatedAnswer[] {
   const { timeline } = evidence
   const of = (kind: EntryKind) => timeline.filter(one => one.kind === kind)

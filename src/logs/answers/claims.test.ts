@@ -4,7 +4,7 @@ import { survey } from '../survey.ts'
 import { tellersOf } from '../tellers.ts'
 import type { Answer } from './answer.ts'
 
-/** Of a journal of alpha; a line begins with minute and second, and its program. */
+/** The answers for a journal of alpha, whose lines begin with minute, second and program. */
 async function answersIn(journal: string): Promise<readonly Answer[]> {
   const pieces = async function* () {
     yield Buffer.from(`${journal.replace(/^ *(`?)(\d\d:\d\d) (\S+) /gm, '$1Jan 02 10:$2 alpha $3[7]: ')}\n`)

@@ -3,7 +3,7 @@ import { type Entry, sameHost } from '../timeline/entry.ts'
 import { pacemaker } from '../timeline/wordings/pacemaker.ts'
 import type { Evidence } from './answer.ts'
 
-/** Where an operator looks for what the logs do not tell. Each completes "see …". */
+/** The commands and files in which an operator finds details that the logs lack. Each completes "see …". */
 export interface Commands {
   readonly failures: string
   readonly votes: string
@@ -25,7 +25,7 @@ const ofMuster: Commands = {
   devices: () => 'the fence devices in `muster cib`',
 }
 
-/** Those of the cluster manager on the entry's host: an agent logs alike under both. */
+/** The commands of the cluster manager on the entry's host. An agent's line alone does not identify the manager. */
 export function commandsFor({ program, host }: Entry, { timeline }: Evidence): Commands {
   if (pacemaker.programs.test(program)) return ofPacemaker
   return timeline.some(one => one.program === 'muster' && sameHost(one.host, host)) ? ofMuster : ofPacemaker

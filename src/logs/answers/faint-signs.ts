@@ -18,8 +18,8 @@ const ofHosts: readonly EntryKind[] = [
 const ofResources: readonly EntryKind[] = ['agent-error', 'agent-output', 'unplaceable']
 
 /**
- * Where nothing new is to be told: events that a longer log has many of, without harm. `beside`: the old or routine answers,
- * which say more of their resources, but must not stand in for what happened to a node.
+ * Fallback answers for when there is no major one, from events that are common and often harmless. `beside` has the minor
+ * answers. They take precedence for resources, but do not replace answers about nodes.
  */
 export function faintSigns(
   evidence: Evidence,
@@ -34,7 +34,7 @@ export function faintSigns(
       (_, next, pause) => next.kind === 'node-lost' && pause > minute,
     )
   const losses = runs(['node-lost']).map(run => lossAnswer(run, evidence))
-  // The diagnosis of the membership says more, except where resources went.
+  // The membership diagnosis is more detailed, but does not show where resources were recovered.
   if (departures.length > 0) return losses.filter(({ chain }) => chain.some(({ role }) => role === 'recovery'))
   const shutdowns = runs(['node-shutdown']).filter(run => !run.some(one => evidence.used.has(one)))
   return [

@@ -3,7 +3,7 @@ import { say } from '../timeline/say.ts'
 import { ofKind, within } from '../timeline/timeline.ts'
 import { type Evidence, hostTrouble, minute } from './answer.ts'
 
-/** What a node that the others lost has logged of that moment. */
+/** The explanation of a node's loss that its own log gives. */
 export interface Fate {
   /** Follows "it had left the cluster". */
   readonly clause: string
@@ -11,10 +11,10 @@ export interface Fate {
   readonly unknown: readonly string[]
 }
 
-/** `from`: the first sign of the loss. `until`: when the node was fenced. */
+/** `from` is the time of the first symptom of the loss, and `until` the time of the fencing. */
 export function fateOf(evidence: Evidence, node: string, from: number, until: number): Fate {
   const own = evidence.timeline.filter(one => sameHost(one.host, node))
-  // A node notices before or after the others, and one that was stalled only when it runs again.
+  // A node may detect the loss before or after its peers. A stalled node detects it only when it runs again.
   const near = (...kinds: Entry['kind'][]) => within(own, { kinds, from: from - minute / 4, until })
   const trouble = hostTrouble(evidence, node, from + minute / 4).filter(one => one.at <= until)
   const fatal = ofKind(trouble, 'panic', 'daemon-died')

@@ -24,16 +24,16 @@ import { agentOn, bestOf, failures } from './resources.ts'
 interface Trigger {
   /** Completes "because …". */
   readonly clause?: string
-  /** What the node's own log adds: the rest of that sentence, or another. */
+  /** The explanation from the node's own log, as the rest of that sentence or as a new one. */
   readonly fate?: string
-  /** No line gives it as the reason. */
+  /** The trigger is inferred: no line gives it as the reason. */
   readonly guessed?: boolean
   readonly chain: readonly Link[]
   readonly first?: Pick<Entry, 'at' | 'told'>
   readonly unknown: readonly string[]
 }
 
-/** Why a node was to be fenced, whether that worked, and what was recovered. */
+/** Explains why a node was to be fenced, whether that succeeded, and which resources were recovered. */
 export function fencingAnswer(run: Run, evidence: Evidence, departures: readonly Departure[]): DatedAnswer {
   const [{ node, at }] = run
   const done = ofKind(run, 'fenced') ?? ofKind(run, 'fence-received', 'fenced-alive')
@@ -215,7 +215,7 @@ function triggerOf(run: Run, end: number, evidence: Evidence, departures: readon
   ]
   const account =
     fate.entry?.kind === 'node-lost' ? { ...fate.entry, node: `as ${node} saw it, ${fate.entry.node}` } : fate.entry
-  // The other side of a split has no incident of its own.
+  // The events on the other side of a partition get no answer of their own.
   for (const one of within(evidence.timeline, {
     kinds: ['quorum-lost', 'inquorate', 'planned', 'stalled'],
     node,
@@ -243,7 +243,7 @@ function triggerOf(run: Run, end: number, evidence: Evidence, departures: readon
   }
 }
 
-/** Muster's first line on the way to a new ring; of corosync, the rings have that. */
+/** Finds the line in which Muster first reports the loss of contact. For corosync, the `Departure` has that line. */
 function firstSign({ timeline }: Evidence, lost: Entry): Entry | undefined {
   return within(timeline, {
     kinds: ['contact-lost'],

@@ -15,7 +15,7 @@ export const acting: readonly EntryKind[] = [
 export const failing: readonly EntryKind[] = ['no-device', 'device-failed', 'fence-failed', 'fence-given-up']
 const kinds = new Set([...beginning, ...acting, ...failing, 'fenced', 'fenced-alive'])
 
-/** Each attempt to fence one node, with its retries, up to its success. */
+/** Groups the entries into fencings, each with its retries up to its success. */
 export function fencingsIn(timeline: readonly Entry[]): Run[] {
   return runsOf(
     timeline.filter(({ kind }) => kinds.has(kind)),
@@ -29,7 +29,7 @@ export function fencingsIn(timeline: readonly Entry[]): Run[] {
   )
 }
 
-/** The request of an operator or a script. The controller, cman and dlm (stonith-api) only react to a loss. */
+/** Finds the request of an operator or a script. The controller, cman and dlm (stonith-api) only react to a loss. */
 export function orderIn(run: Run): Entry | undefined {
   const order = run.find(({ client }) => client !== undefined && !/^(?:crmd|pacemaker-|stonith-api)/.test(client))
   return order?.client === 'cman' || order?.by === 'a human' || ofKind(run, 'fence-wanted') ? undefined : order
@@ -39,7 +39,7 @@ export function orderIn(run: Run): Entry | undefined {
 export interface Departure {
   readonly ids: readonly NodeId[]
   readonly witness: string | undefined
-  /** Nodes that had left earlier and were not back. */
+  /** Nodes that had left earlier and had not rejoined. */
   readonly absent: readonly NodeId[]
   /** The first symptom: a link that went down, or a late token. */
   readonly first: { readonly at: number; readonly told: Told }
@@ -48,7 +48,7 @@ export interface Departure {
 
 export const peerIsGone = /no longer part of|unexpectedly down|not been seen|no longer available/
 
-/** The node of a departure that has this name; `undefined` if the lines leave doubt. */
+/** The id of the departed node with this name, or `undefined` if the logs do not establish it. */
 export function idIn(departure: Departure, name: string, timeline: readonly Entry[]): NodeId | undefined {
   const { ids, witness, formed } = departure
   const named = timeline.filter(
@@ -84,7 +84,7 @@ export function fencingBefore(
     if (run[0].at > first.at || lastOf(run).at < first.at - 3 * minute) return []
     const forLoss = run.some(({ reason = '' }) => peerIsGone.test(reason))
     const own = run.some(({ reason }) => reason !== undefined) && !forLoss
-    // Another host's clock may be ahead or behind: it counts only if the fencing has a reason of its own.
+    // Another host's clock may differ, so its lines count only if the fencing has a reason other than the loss.
     const before = run.filter(
       one => precedes(one, first) && (own || witness === undefined || sameHost(one.host, witness)),
     )

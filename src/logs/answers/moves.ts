@@ -15,7 +15,7 @@ import {
   sentence,
 } from './answer.ts'
 
-/** Decisions to move or stop resources that no failure or fencing accounts for. */
+/** Explains the decisions to move or stop resources that no failure or fencing accounts for. */
 export function moveAnswers(evidence: Evidence): DatedAnswer[] {
   const { timeline, used } = evidence
   const plans = timeline.filter(one => one.kind === 'planned' && !used.has(one))
@@ -99,7 +99,7 @@ export function moveAnswers(evidence: Evidence): DatedAnswer[] {
   })
 }
 
-/** The target's recent join, unless the resource has been started on its old node since, and so in spite of it. */
+/** Finds a recent join of the target node. It does not count if the resource was started after it. */
 function joinBefore({ resource, node, to, at }: Entry, timeline: readonly Entry[]): Entry | undefined {
   const recent = within(timeline, { kinds: ['node-joined', 'operation-done'], from: at - minute / 2, until: at })
   const last = recent.findLast(one =>
@@ -134,7 +134,7 @@ function bearsOn({ kind, name = '', value = '' }: Entry, plans: readonly Entry[]
   return name !== 'maintenance' || value !== 'true'
 }
 
-/** The scheduler's reasons, where they are not plain words. */
+/** A sentence that explains the scheduler's reason, if that is jargon. */
 export function meaningOf({ reason = '', resource }: Entry): string {
   if (reason === 'node availability') return ` That means that no node is left on which ${resource} may run.`
   if (reason === 'resource definition change') return ' That means that its parameters were changed.'

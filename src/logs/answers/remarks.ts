@@ -11,14 +11,14 @@ import { meaningOf } from './moves.ts'
 
 interface Remark {
   readonly kind: Answer['kind']
-  /** Sentences that follow the event's own. */
+  /** Sentences that follow the description of the event. */
   readonly more?: (entry: Entry) => string
   readonly unknown?: (entry: Entry, commands: Commands) => string
-  /** Events shortly before that may have led to it, the most telling first. */
+  /** The kinds of earlier events that may have caused this one, the most significant first. */
   readonly after?: readonly EntryKind[]
-  /** Events that it accounts for. */
+  /** The kinds of events that this one accounts for. */
   readonly brings?: readonly EntryKind[]
-  /** It also occurs while a healthy cluster starts or stops. */
+  /** The event also occurs while a healthy cluster starts or stops. */
   readonly minor?: true
 }
 
@@ -26,7 +26,7 @@ const votes = (_: Entry, commands: Commands) => `Which votes are missing, and wh
 export const why = ({ resource }: Entry) =>
   `What keeps ${resource} from running: run \`muster policy CIB --why ${shellWord(resource ?? 'RESOURCE')}\`.`
 
-/** In this order: each leaves to the next what it does not account for. */
+/** The order matters: each remark skips the entries that earlier ones have used. */
 const known: Partial<Record<EntryKind, Remark>> = {
   'timeouts-misfit': { kind: 'settings' },
   'no-fencing': {
@@ -125,10 +125,10 @@ const known: Partial<Record<EntryKind, Remark>> = {
   },
 }
 
-/** Lines that are an answer by themselves. */
+/** Makes answers of the events that need no further analysis. */
 export function remarks(evidence: Evidence, departures: readonly Departure[]): DatedAnswer[] {
   const told = new Set([...evidence.used].map(say))
-  // Where corosync tells of the ring, the diagnosis of the membership says more.
+  // If corosync logged the membership change, the membership diagnosis explains the loss of quorum.
   const rings = [
     ...departures.map(({ formed }) => formed),
     ...evidence.timeline.flatMap(one => (one.program === 'corosync' && one.kind === 'quorum-lost' ? one.at : [])),
@@ -177,7 +177,7 @@ function remarkOn(run: Run, remark: Remark, evidence: Evidence): DatedAnswer {
   }
 }
 
-/** The messages that all fence agents share. */
+/** Explains the error messages that all fence agents share. */
 export function meaningOfDevice(message: string): string {
   if (/plug/.test(message))
     return " The device does not know the machine by that name: compare pcmk_host_map with the agent's action list."

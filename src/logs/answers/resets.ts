@@ -15,7 +15,7 @@ const alarms: readonly EntryKind[] = [
 const ofDisk = ({ kind }: Entry): boolean => kind.startsWith('disk')
 const restarts: readonly EntryKind[] = ['boot', 'zeros']
 
-/** Nodes that their own watchdog reset, or nearly did, and reboots that nothing else accounts for. */
+/** Explains watchdog resets, near resets, and the reboots that no other answer accounts for. */
 export function resetAnswers(evidence: Evidence): DatedAnswer[] {
   const runs = (kinds: readonly EntryKind[]) =>
     runsOf(
@@ -108,7 +108,7 @@ function watchdogAnswer(run: Run, evidence: Evidence): DatedAnswer {
   }
 }
 
-/** pve-ha-crm closes its own watchdog when quorum is lost; that of pve-ha-lrm runs on. */
+/** Whether the entry shows that the watchdog is fed. pve-ha-crm does not count: the watchdog of pve-ha-lrm keeps running. */
 function feeds({ kind, program }: Entry): boolean {
   return kind === 'watchdog-fed' && program !== 'pve-ha-crm'
 }
@@ -154,7 +154,7 @@ function rebootAnswer(run: Run, evidence: Evidence): DatedAnswer[] {
   ]
 }
 
-/** The reset by Proxmox's watchdog comes a minute after the loss of quorum, often before its last lines reach the disk. */
+/** Finds the cause of a Proxmox watchdog reset. It comes a minute after quorum is lost, often before the last lines reach disk. */
 function starvingOfProxmox({ node, at, program }: Entry, { timeline }: Evidence): Entry | undefined {
   const kinds = ['quorum-lost', 'quorum-gained', 'lock-lost', 'cannot-send', 'watchdog-fed'] as const
   const all = within(timeline, { kinds, node, from: at - (program === 'kernel' ? 8 : 2) * minute, until: at })

@@ -19,7 +19,7 @@ import { commandsFor } from './commands.ts'
 
 export const failures: readonly EntryKind[] = ['operation-timeout', 'operation-failed', 'failure-on-record']
 
-/** Several daemons tell of one failure: the line that says most. */
+/** Selects the most informative of the lines in which several daemons report one failure. */
 export function bestOf(some: readonly Entry[]): Entry | undefined {
   const all = some.filter(({ kind }) => kind === 'operation-failed')
   const [failed] = all.sort((a, b) => (b.reason?.length ?? 0) - (a.reason?.length ?? 0))
@@ -34,7 +34,7 @@ export function bestOf(some: readonly Entry[]): Entry | undefined {
   return some.find(({ span }) => span !== undefined) ?? ofKind(some, 'operation-timeout') ?? fuller ?? failed ?? some[0]
 }
 
-/** What the agent said last before an operation failed. Proxmox names the guest by its number only. */
+/** Finds the agent's message about a failed operation. Proxmox names the guest by its number only. */
 export function agentOn({ timeline }: Evidence, failed: Entry, from: number): Entry | undefined {
   const { resource, node, at, action } = failed
   const all = within(timeline, { kinds: ['agent-error', 'agent-output', 'fence-agent-error'], from, until: at + 1000 })
@@ -52,14 +52,14 @@ export function agentOn({ timeline }: Evidence, failed: Entry, from: number): En
   )
 }
 
-/** The agent's words, unless the result has them already. */
+/** A sentence that quotes the agent's message, unless the operation's result contains it already. */
 export function sayAgent(agent: Entry | undefined, failed: Entry): string {
   return agent?.reason && !failed.reason?.includes(agent.reason)
     ? ` The agent said: "${agent.reason.replace(/\.$/, '')}".`
     : ''
 }
 
-/** Whether the scheduler only recalls a failure from more than a few minutes before. */
+/** Whether the scheduler only repeats a recorded failure that is more than five minutes old. */
 function isOld({ kind, when, told }: Entry): boolean {
   if (kind !== 'failure-on-record' || when === undefined || told.at === undefined) return false
   const [day] = /\w{3} +\d+ \d\d:\d\d:\d\d/.exec(when) ?? []
@@ -67,7 +67,7 @@ function isOld({ kind, when, told }: Entry): boolean {
   return then !== undefined && Math.abs(new Date(told.at).setUTCFullYear(2024) - then) > 5 * minute
 }
 
-/** Failed operations that led to no fencing, and what became of the resource. */
+/** Explains the failed operations that led to no fencing, and the recovery of their resources. */
 export function resourceAnswers(evidence: Evidence): DatedAnswer[] {
   const seen = new Set<string>()
   const fresh = evidence.timeline.filter(one => {

@@ -8,10 +8,10 @@ import { hostFailed } from './losses.ts'
 import { signs } from './signs.ts'
 import { clockOf, nodes } from './words.ts'
 
-/** What to look at or to change, where lines support it. */
+/** Recommends checks and configuration changes, as far as log lines support them. */
 export function adviceFor(chapters: readonly Chapter[], { timeline, clock }: Layers): Statement[] {
   const parts = chapters.flatMap(({ parts: all, fenced }) =>
-    // No second link or longer timeout keeps a node that is being fenced.
+    // Neither a second link nor a longer timeout would have kept a node that was being fenced.
     all.filter(({ episode }) => fenced.size === 0 || !episode.left.every(id => fenced.has(id))),
   )
   const advice: Statement[] = []
@@ -23,7 +23,7 @@ export function adviceFor(chapters: readonly Chapter[], { timeline, clock }: Lay
       `Find out what stalled the host (backup, snapshot, migration, memory pressure). Until then a \`token\` of more than ${duration(stalled.what.ms)} would have tolerated it.`,
       [stalled.first],
     )
-  // A second link would have carried the token, where there is none.
+  // A second link does not help if the lost node has crashed.
   const crashed = (part: Part) => {
     const chapter = chapters.find(one => one.parts.includes(part))
     const until = clock(part.episode.ring?.told)

@@ -3,10 +3,10 @@ import type { Chapter } from './chapter.ts'
 import { losses } from './losses.ts'
 import { troubles } from './troubles.ts'
 
-/** Why nodes left, and what else is not as it should be: only what lines support. */
+/** Diagnoses why nodes left, and other membership problems, as far as log lines support it. */
 export function causesOf(chapters: readonly Chapter[]): Statement[] {
   const all = chapters.flatMap((chapter, i) => [...losses(chapter, chapters, i), ...troubles(chapter)])
-  // The same thing may happen every night.
+  // Equal statements are merged, since a problem may recur every night.
   const byText = new Map<string, Statement>()
   for (const one of all) {
     const known = byText.get(one.text)

@@ -2,27 +2,27 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Statement, Told } from '../told.ts'
 import type { Episode } from './episodes.ts'
 
-/** What one node tells of a ring. */
+/** One node's view of a membership change. */
 export interface Part {
   readonly node: NodeId
-  /** What to call it. */
+  /** The name of the node in reports. */
   readonly self: string
   host: string | undefined
   readonly episode: Episode
-  /** Who was with it before, as far as it told. */
+  /** The node's previous membership, if it logged one. */
   readonly before: readonly NodeId[]
-  /** Whether it had quorum before. */
+  /** Whether the node had quorum before. */
   readonly quorate: boolean | undefined
-  /** Its log has lines of links, so a link that goes down would be told. */
+  /** The node's log has knet messages, so it would show a link that goes down. */
   readonly tellsLinks: boolean
   readonly previous: Episode | undefined
-  /** What it tells after this; nothing where its log ends. */
+  /** The node's next part, which is absent at the end of its log. */
   next?: Part
-  /** After its last ring, another program there lost its connection to corosync. */
+  /** The line, after the node's last ring, in which another program there lost its connection to corosync. */
   outlived?: Told
 }
 
-/** A ring, and all that led there. */
+/** A ring and the events that led to it, from the logs of all nodes. */
 export interface Chapter {
   order: number
   readonly ring?: string
@@ -33,15 +33,15 @@ export interface Chapter {
 
 export interface IncidentEvent {
   readonly time?: string
-  /** Milliseconds, by the clock of who tells it first. */
+  /** The time in milliseconds, by the clock of the first node that logged the event. */
   readonly at?: number
-  /** Who tells it. */
+  /** The nodes that logged the event. */
   readonly by: readonly NodeId[]
   readonly text: string
   readonly told: readonly Told[]
-  /** Of a ring: who is on it. */
+  /** For a ring: its members. */
   readonly members?: readonly NodeId[]
   readonly quorate?: boolean
-  /** Of a ring: who was on the last one, and is not on this. */
+  /** For a ring: the members of the previous ring that are not in this one. */
   readonly left?: readonly NodeId[]
 }

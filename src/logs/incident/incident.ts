@@ -15,7 +15,7 @@ import { interleaved } from './interleave.ts'
 import { layersOf } from './layers.ts'
 import { nodes, sayWhat, sequenceOf } from './words.ts'
 
-/** What happened to a cluster, as its logs tell it. */
+/** The history and diagnosis of a cluster, reconstructed from its logs. */
 export interface Incident {
   readonly tellers: readonly {
     readonly node: NodeId
@@ -23,15 +23,15 @@ export interface Incident {
     readonly known: boolean
     readonly host?: string
   }[]
-  /** In the order of the rings; within one by the time before it was formed. */
+  /** The events in ring order. Those of one ring are sorted by how long they preceded its formation. */
   readonly events: readonly IncidentEvent[]
-  /** Why nodes were fenced or reset, and why resources or tickets moved: the gravest first. */
+  /** Explanations of fencings, resets, and moves of resources or tickets, the most severe first. */
   readonly answers: readonly Answer[]
   /** The typed events behind the answers, by time. */
   readonly timeline: readonly Entry[]
   readonly causes: readonly Statement[]
   readonly advice: readonly Statement[]
-  /** Earlier rings of very long logs that are not told. */
+  /** The number of earlier rings and events that were dropped from very long logs. */
   readonly dropped: number
 }
 
@@ -39,7 +39,7 @@ export function incidentOf(given: readonly Teller[]): Promise<Incident> {
   return incidentReader(given).incident()
 }
 
-/** `rings` has the lines of each node for another reader, who is done before `incident` is called. */
+/** `rings` shares the lines of each node with another reader, which must finish before `incident` is called. */
 export function incidentReader(given: readonly Teller[]): {
   readonly rings: readonly { readonly teller: Teller; readonly texts: readonly LogText[] }[]
   readonly incident: () => Promise<Incident>
@@ -93,7 +93,7 @@ async function incidentFrom(
   }
 }
 
-/** Rings have a number that rises everywhere; what comes before a ring without a name stays behind the last that has one. */
+/** Adds a node's episodes to the chapters, ordered by ring sequence. One without a ring id follows the last that has one. */
 function addTo(
   chapters: Chapter[],
   who: Pick<Part, 'node' | 'self' | 'host' | 'tellsLinks'>,
@@ -117,7 +117,7 @@ function addTo(
   }
 }
 
-/** What a node tells before its first ring has only the clock to go by, if other nodes tell of rings. */
+/** Orders the episodes before a node's first ring by timestamp, relative to the rings that other nodes logged. */
 function placeNameless(chapters: Chapter[]): void {
   const rings = chapters.filter(one => one.ring !== undefined).sort((a, b) => a.order - b.order)
   for (const one of chapters) {
@@ -134,7 +134,7 @@ function eventsOf({ parts }: Chapter, several: boolean): IncidentEvent[] {
       node,
       told: sign.first,
       text: sayWhat(sign.what, sign),
-      // Clocks differ, the moment at which a ring is formed does not.
+      // Clocks differ between nodes, so times are taken relative to the formation of the ring.
       early:
         sign.first.at !== undefined && episode.ring?.told.at !== undefined ? sign.first.at - episode.ring.told.at : i,
     })),
@@ -153,7 +153,7 @@ function eventsOf({ parts }: Chapter, several: boolean): IncidentEvent[] {
   return [...own, ...ringEvent(parts)]
 }
 
-/** What always happens at a start, and a token that came late after all, are of no interest. */
+/** Omits the interface coming up at a start, and a late token that arrived before the timeout. */
 function worthTelling({ signs, ring, left }: Episode): readonly Sign[] {
   const has = (kind: string) => signs.some(({ what }) => what.kind === kind)
   return signs.filter(({ what }) => {
@@ -216,7 +216,7 @@ function sayQuorum({ episode, before, quorate }: Part, members: readonly NodeId[
   if (!episode.settled || episode.left.length === 0 || !members) return ''
   if (quorate === false) return 'still without quorum'
   const all = new Set([...before, ...members, ...episode.left])
-  // corosync tells only changes of quorum: a minority may have had none before the log begins.
+  // corosync logs only changes of quorum, so a minority may have lost it before the log begins.
   const unknown = quorate === undefined && 2 * members.length < all.size
   return `${members.length} of ${all.size} remain, and ${unknown ? 'this log does not show whether they have quorum' : 'quorum is retained'}`
 }

@@ -4,7 +4,7 @@ import { say } from '../timeline/say.ts'
 import type { IncidentEvent } from './chapter.ts'
 import type { Layers } from './layers.ts'
 
-/** The rings tell these, or they matter only within a chain. */
+/** These events repeat the ring events, or matter only within the chain of an answer. */
 const routine: readonly EntryKind[] = [
   'node-id',
   'input-saved',
@@ -19,7 +19,7 @@ const routine: readonly EntryKind[] = [
   'unplaceable',
 ]
 
-/** The events of the rings in their own order, with those of other programs between them by the clock. */
+/** Inserts the events of other programs by timestamp between the ring events, which keep their order. */
 export function interleaved(
   rings: readonly IncidentEvent[],
   { timeline, clock, answers }: Layers,

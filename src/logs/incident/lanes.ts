@@ -11,17 +11,17 @@ import type { Statement, Told } from '../told.ts'
 import type { Incident } from './incident.ts'
 import { clockOf, nodes } from './words.ts'
 
-/** More make a browser slow, or fit on no screen. */
+/** Larger numbers make a browser slow, or do not fit on a screen. */
 const most = { rows: 4_000, answers: 50, lanes: 32, places: 4 }
 
-/** What one or several nodes tell at one moment. */
+/** The events that one or several nodes logged at one time. */
 interface Moment {
   readonly at: number
   readonly time: string
   readonly cards: { readonly node: string; readonly kind: string; readonly text: string; readonly told: Told[] }[]
 }
 
-/** An incident by the clock, each event in the lane of the node that it is about. */
+/** Lays out an incident chronologically, with each event in the lane of the node that it concerns. */
 export function lanesOf(
   title: string,
   incident: Incident,
@@ -72,7 +72,7 @@ export function lanesOf(
   }
 }
 
-/** On stderr corosync names no host, but Pacemaker tells the names of the node ids. */
+/** Names the nodes. On stderr corosync logs no host name, but Pacemaker logs the names of the node ids. */
 function namesOf(tellers: readonly Teller[]): Map<NodeId, { readonly name: string; readonly label: string }> {
   const files = new Set(tellers.flatMap(({ logs }) => logs.map(log => log.programs)))
   const ids = [...files].flatMap(({ entries }) => entries.filter(({ kind }) => kind === 'node-id'))
@@ -91,7 +91,7 @@ function ringMoments({ events, timeline }: Incident, names: ReturnType<typeof na
   let at = 0
   return events.flatMap(({ by, text, told, time = '', members }) => {
     if (told.some(one => ofPrograms.has(one))) return []
-    // What has no time stays behind the event before it.
+    // An event without a timestamp takes the time of the preceding one.
     if (told[0]?.at !== undefined) at = clock(told[0])
     const who = `${nodes([...by].sort((a, b) => a - b))}: `
     const cards = by.map((node, i) => ({
@@ -103,7 +103,7 @@ function ringMoments({ events, timeline }: Incident, names: ReturnType<typeof na
   })
 }
 
-/** What several hosts log within two seconds is one event. */
+/** Lines about one event that several hosts log within two seconds are merged. */
 function programMoments({ timeline }: Incident, clock: Clock): Moment[] {
   const recent = new Map<string, Moment>()
   return timeline.flatMap(entry => {

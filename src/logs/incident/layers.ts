@@ -9,7 +9,7 @@ import type { Told } from '../told.ts'
 import type { Chapter, Part } from './chapter.ts'
 import { signs } from './signs.ts'
 
-/** What the programs above and below corosync add to its rings. */
+/** The timeline and the answers that the logs of other programs add to corosync's rings. */
 export interface Layers {
   readonly timeline: readonly Entry[]
   readonly answers: readonly Answer[]
@@ -24,7 +24,7 @@ export function layersOf(tellers: readonly Teller[], chapters: readonly Chapter[
   const parts = chapters.flatMap(chapter => chapter.parts)
   const clock = clockFor([...read.map(({ told }) => told), ...parts.flatMap(({ episode }) => episode.end ?? [])])
   if (read.length === 0) return { timeline: [], answers: [], clock, dropped: 0 }
-  // On stderr corosync names no host, but Pacemaker tells the names of the node ids.
+  // On stderr corosync logs no host name, but Pacemaker logs the names of the node ids.
   for (const part of parts)
     if (tellers.some(({ node, known }) => known && node === part.node))
       part.host ??= read.find(({ kind, value }) => kind === 'node-id' && Number(value) === part.node)?.node
@@ -68,7 +68,7 @@ function departureOf(part: Part, absent: readonly number[], clock: Clock): Depar
   const formed = ring?.told ?? end
   if (left.length === 0 || formed?.at === undefined) return undefined
   const down = signs(part, 'link').filter(({ what }) => !what.up && left.includes(what.node))
-  // A sign from long before belongs to trouble that passed.
+  // A symptom that is older than two minutes belongs to an earlier problem.
   const recent = [...down, ...signs(part, 'late'), ...signs(part, 'lost')]
     .flatMap(({ first, last }) => [first, last])
     .filter(told => clock(formed) - clock(told) < 120_000)
@@ -80,7 +80,7 @@ function entryOf(host: string | undefined, told: Told, more: Pick<Entry, 'kind' 
   return { node: host ?? unnamedHost, host: host ?? unnamedHost, program: 'corosync', told, at: 0, ...more }
 }
 
-/** What of a ring can be the trigger of a reset or a move. */
+/** The timeline entries for those corosync events that can trigger a reset or a move. */
 function ringEntries(part: Part): Entry[] {
   const { quorum } = part.episode
   return [

@@ -6,7 +6,7 @@ import type { Sign } from './episodes.ts'
 import { linksDown, patience, signs, toldBy } from './signs.ts'
 import { capital, nodes } from './words.ts'
 
-/** Why nodes left a ring, by the best that the logs have: their own account, or what others saw of them. */
+/** Explains why nodes left a ring, from their own logs if possible, and otherwise from those of their peers. */
 export function losses({ parts, fenced }: Chapter, chapters: readonly Chapter[], place: number): Statement[] {
   const later = chapters.slice(place + 1)
   const lost = [...new Set(parts.flatMap(({ episode }) => episode.left))]
@@ -20,7 +20,7 @@ export function losses({ parts, fenced }: Chapter, chapters: readonly Chapter[],
     }),
   )
   statements.push(...fenced.values())
-  // Where their own logs are there, they know best.
+  // A lost node's own log is the best evidence.
   const known = others.map(id => ({ id, own: ownAccount(parts, id, chapters) }))
   for (const { own } of known) if (own) statements.push({ text: own.text, told: own.told })
   const told = new Set(known.flatMap(({ id, own }) => (own ? [id, ...own.also] : [])))
@@ -38,7 +38,7 @@ function signOfShutdown(parts: readonly Part[], id: NodeId): Sign | undefined {
   return parts.flatMap(part => signs(part, 'shut down')).find(one => one.what.node === id)
 }
 
-/** `also`: others whose fate it tells. Only a partition has any. */
+/** `also` lists the nodes that the statement explains as well. It is empty except for a partition. */
 type Account = Statement & { readonly also: readonly NodeId[] }
 
 /** Whether a lost node's own log shows that it crashed, hung or was stopped. */
@@ -46,7 +46,7 @@ export function hostFailed({ parts }: Chapter, id: NodeId, chapters: readonly Ch
   return ownAccount(parts, id, chapters)?.also.length === 0
 }
 
-/** What the log of a node says of the moment at which others lost it. */
+/** Explains the loss of a node from that node's own log. */
 function ownAccount(parts: readonly Part[], id: NodeId, chapters: readonly Chapter[]): Account | undefined {
   const here = parts.find(({ episode }) => episode.left.includes(id))
   const together = here?.previous?.ring?.name
@@ -58,7 +58,7 @@ function ownAccount(parts: readonly Part[], id: NodeId, chapters: readonly Chapt
   const after = before.next
   const [started] = after ? signs(after, 'started') : []
   const ended = after && [...signs(after, 'stopped'), ...signs(after, 'shut down')][0]
-  // A few signs more, and then nothing.
+  // The log ends here, possibly after a few more symptoms.
   const ends = !after || (!after.episode.ring && !after.next && !started && !ended)
   if (ends && before.outlived)
     return {
@@ -138,7 +138,7 @@ function whyLost(parts: readonly Part[], lost: readonly NodeId[], later: readonl
   return { text: `This log does not show why ${nodes(lost)} left: it has no earlier lines.`, told: ring }
 }
 
-/** A machine that dies is missed by the ring and by its links, whichever notices first. */
+/** Finds the links that went down just after the ring formed. Totem may detect a dead host before knet does. */
 function downAfter(parts: readonly Part[], lost: readonly NodeId[], later: readonly Chapter[]): Sign[] {
   return parts.flatMap(({ node, episode }) => {
     const next = later.flatMap(one => one.parts).find(one => one.node === node)
@@ -153,7 +153,7 @@ function downAfter(parts: readonly Part[], lost: readonly NodeId[], later: reado
   })
 }
 
-/** Links that went down before the token was missed; what goes down after a node has left is no cause. */
+/** Reports the links that went down before the token was missed. A link that fails after a node has left is not the cause. */
 export function cutOff(part: Part, lost: readonly NodeId[]): Statement[] {
   const down = linksDown(part)
   const mine = down.filter(({ what }) => lost.includes(what.node))

@@ -6,16 +6,16 @@ import type { Statement, Told } from '../told.ts'
 import type { Incident } from './incident.ts'
 import { clockOf } from './words.ts'
 
-/** More events are too many to read: the latest are shown. */
+/** Only this many of the latest events are shown. */
 const mostShown = 40
-/** So many answers come with their chain, and so many more without. */
+/** The number of answers that are shown with their chain, and of further ones without it. */
 const mostExplained = 3
 const mostNamed = 10
 const width = 118
 const noAnswer =
   "These logs show no failed operation, fencing or decision to move. If there was one, see the other nodes' logs of that time"
 
-/** An incident as the command prints it, before the judgement. `survives`: what the configuration lets the cluster survive. */
+/** Formats an incident, which is printed before the check result. `survives` describes the failures that the cluster tolerates. */
 export function reportIncident(
   { tellers, events, answers, timeline, causes, advice, dropped }: Incident,
   survives: readonly string[] = [],
@@ -112,7 +112,7 @@ function wrapped(text: string, indent: number): string[] {
   return [...lines, line]
 }
 
-/** The lines that a statement rests on: a few of them. */
+/** Cites a few of the lines that support a statement. */
 function places(told: readonly Told[], several: boolean): string {
   const all = [...new Set(told.map(({ file, line }) => (several ? `${file}:${line}` : `${line}`)))]
   const some = all.slice(0, 4)

@@ -3,7 +3,7 @@ import type { Part } from './chapter.ts'
 import type { Sign } from './episodes.ts'
 import type { Happening } from './happenings.ts'
 
-/** What follows within so many milliseconds belongs to it; nor do services take longer to synchronise. */
+/** Events within this many milliseconds of a ring are attributed to it. Service synchronisation should take no longer. */
 export const patience = 10_000
 
 export type SignOf<K extends Happening['kind']> = Sign & { readonly what: Extract<Happening, { readonly kind: K }> }
@@ -12,7 +12,7 @@ export function signs<K extends Happening['kind']>({ episode }: Part, kind: K): 
   return episode.signs.filter((one): one is SignOf<K> => one.what.kind === kind)
 }
 
-/** Links that were down when the token was missed, or in the end. */
+/** The links that were down when the token was missed, or else at the end of the episode. */
 export function linksDown(part: Part): SignOf<'link'>[] {
   const all = signs(part, 'link')
   const [missed] = [...signs(part, 'late'), ...signs(part, 'lost')]

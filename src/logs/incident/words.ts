@@ -4,7 +4,7 @@ import { duration } from '../duration.ts'
 import type { Sign } from './episodes.ts'
 import type { Happening } from './happenings.ts'
 
-/** `node 3`, `nodes 1 and 2`; of many how many. */
+/** Formats ids as `node 3` or `nodes 1 and 2`. More than eight are only counted. */
 export function nodes(ids: readonly NodeId[]): string {
   if (ids.length === 1) return `node ${ids[0]}`
   return ids.length > 8 ? `${ids.length} nodes` : `nodes ${listed(ids)}`
@@ -14,18 +14,18 @@ export function times(count: number): string {
   return count === 1 ? '' : count === 2 ? ', twice' : `, ${count} times`
 }
 
-/** Hexadecimal behind a dot, decimal behind a colon. */
+/** The sequence of a ring id, which is hexadecimal after a dot and decimal after a colon. */
 export function sequenceOf(ring: string): number {
   const [, mark, seq = ''] = /([.:])(\w+)$/.exec(ring) ?? []
   return Number.parseInt(seq, mark === ':' ? 10 : 16)
 }
 
-/** Without fractions and time zone: who reads it looks for the line. */
+/** Shortens a timestamp by its fraction and time zone. The rest is enough to find the line. */
 export function clockOf(time: string): string {
   return time.replace(/^(\d{4}-\d\d-\d\d)T/, '$1 ').replace(/(\d\d:\d\d:\d\d)[.,\d]*(?:Z|[+-]\d\d:?\d\d)?$/, '$1')
 }
 
-/** What a sign says, of the node that tells it as "it". */
+/** Describes an event, with "it" for the node that logged it. */
 export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | 'same'>): string {
   switch (what.kind) {
     case 'started':

@@ -17,7 +17,7 @@ import type { Cause } from './replay.ts'
 import { provenReason } from './suspects.ts'
 import { Trials } from './trials.ts'
 
-/** What an answer is about; its cause comes first. */
+/** The resource and node that an answer is about. Their cause is listed first. */
 export interface Focus {
   readonly resource?: string | undefined
   readonly node: string
@@ -28,11 +28,11 @@ interface Group {
   readonly reason: Reason
   readonly fencings: string[]
   readonly disruptions: Disruption[]
-  /** How the others follow from those that the reason is about. */
+  /** Sentences on how the indirect disruptions follow from the direct ones. */
   readonly links: string[]
 }
 
-/** Why a transition fences, stops, moves or restarts what it does, and which changes avoid that. */
+/** Explains why a transition fences nodes or stops, moves or restarts resources, and which changes would avoid that. */
 export function causesOf(decision: Decision, { resource, node }: Focus): readonly Cause[] {
   const { work, input } = decision
   const subject = new Subject(input.document)
@@ -64,7 +64,7 @@ export function causesOf(decision: Decision, { resource, node }: Focus): readonl
   return [...groups.values()].map(group => causeOf(inquiry, group))
 }
 
-/** With `after` it only follows from another disruption. */
+/** The reason for one disruption. With `after`, it is only a consequence of that other disruption. */
 type Link = Reason & { readonly after?: Disruption | undefined }
 
 function reasonOf(inquiry: Inquiry, disruption: Disruption): Link {
@@ -88,7 +88,7 @@ function disruptionNear(inquiry: Inquiry, id: number, but: Disruption): Disrupti
   return among(id) ?? (isSibling ? undefined : among(family.at(-1) ?? id))
 }
 
-/** It keeps its node, and restarts or stops because of an action of another resource. */
+/** The reason for a resource that keeps its node, but restarts or stops because of another action. */
 function ordered(inquiry: Inquiry, disruption: Disruption): Link {
   const { decision, subject, trials } = inquiry
   const { work } = decision
@@ -149,7 +149,7 @@ function outscored(inquiry: Inquiry, disruption: Disruption): Link {
   }
 }
 
-/** It keeps its node and loses the promoted role. */
+/** The reason for a resource that keeps its node, but loses the promoted role. */
 function outranked(inquiry: Inquiry, { id, from }: Disruption): Link {
   const { work } = inquiry.decision
   const top = topOf(inquiry, id)
@@ -173,7 +173,7 @@ function causeOf({ decision, trials }: Inquiry, { reason, fencings, disruptions,
   for (const remedy of remedies) {
     const after = trials.with(remedy)
     if (!after || trials.isWorse(after)) continue
-    // What follows a failed resource restarts with it, but need not move.
+    // A dependent of a failed resource restarts with it, but need not move.
     const remaining = new Set(disruptionsOf(after).map(one => one.step))
     const isKept = (one: Disruption) =>
       !remaining.has(one.step) &&

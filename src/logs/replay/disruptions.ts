@@ -5,10 +5,10 @@ import { allPrimitives, hostAt, hostName, lineage, resourceAt } from '../../poli
 import { longName } from '../../policy/names.ts'
 import { stepsOf } from '../../policy/simulation/transition-summary.ts'
 
-/** A primitive that a transition takes out of service on a node, for a moment or for good. */
+/** A primitive that a transition takes out of service on a node, temporarily or permanently. */
 export interface Disruption {
   readonly id: number
-  /** Without the number of an instance, which may differ between two replays. */
+  /** The name without the instance number, which may differ between two replays. */
   readonly name: string
   readonly from: number
   /** The first word of its step. */
@@ -45,7 +45,7 @@ export function notReturning(decision: Decision, name: string, node: string): re
   return [{ id, name: resource.name, from, what: 'Start', step }]
 }
 
-/** Whether another decision leaves it on its node and in its role. One that failed and was to leave may restart there. */
+/** Whether `after` leaves the resource on its node and in its role. One that failed and was to leave may restart there. */
 export function avoids(before: Decision, after: Decision, { id, name, from }: Disruption): boolean {
   const old = resourceAt(before.work, id)
   const mayRestart = old.place !== from && (old.failed || old.active.size === 0)
@@ -58,7 +58,7 @@ export function avoids(before: Decision, after: Decision, { id, name, from }: Di
   })
 }
 
-/** Whether it no longer leaves its node or role, although it may restart. */
+/** Whether the resource keeps its node and role in `after`, although it may restart. */
 export function stays(before: Decision, after: Decision, { id, name, from }: Disruption): boolean {
   const wasPromoted = resourceAt(before.work, id).role === promoted
   return allPrimitives(after.work).some(other => {

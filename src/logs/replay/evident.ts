@@ -28,7 +28,7 @@ export function fencingReason(decision: Decision, host: number): Reason {
   }
 }
 
-/** What decides whatever the scores are: the state of the node, quorum, the resource's own settings and failures. */
+/** Finds a reason that overrides all scores: the node's state, quorum, or the resource's own settings and failures. */
 export function evidentReason(inquiry: Inquiry, disruption: Disruption): Reason | undefined {
   const { decision } = inquiry
   const { work } = decision

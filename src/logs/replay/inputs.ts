@@ -11,7 +11,7 @@ export interface SavedDecision {
 /** The scheduler logs its summary and the name of its input within this many milliseconds. */
 const longestDecision = 5_000
 
-/** A recovery takes several transitions: this is the one that fences, else bans, else moves, else the first. */
+/** Selects one transition of a recovery: the one that fences, else bans, else moves, else the first. */
 export function decisionOf({ chain }: Answer, timeline: readonly Entry[]): SavedDecision | undefined {
   const lines = new Set(chain.flatMap(({ told }) => told))
   const entries = timeline.filter(one => lines.has(one.told))
@@ -33,7 +33,7 @@ export function decisionOf({ chain }: Answer, timeline: readonly Entry[]): Saved
   return saved?.name === undefined ? undefined : { entry, saved: { ...saved, name: saved.name } }
 }
 
-/** The answer with what its replay gave. Without the input, it names the file that would tell. */
+/** Adds the outcome of the replay to an answer. If the input is missing, the answer names the file that is needed. */
 export function withOutcome(answer: Answer, { saved }: SavedDecision, outcome: Outcome): ReplayedAnswer {
   const { name: input, host, told } = saved
   const unknown = answer.unknown.filter(one => !one.startsWith(question))

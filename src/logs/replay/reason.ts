@@ -20,9 +20,9 @@ export interface Inquiry {
 
 /** A cause, before its remedies are tried. */
 export interface Reason extends Pick<Cause, 'kind' | 'ids' | 'text'> {
-  /** The smallest first. */
+  /** The candidate changes, the smallest first. */
   readonly remedies?: readonly Variation[]
-  /** Why it has no remedies. */
+  /** The explanation of why no remedy is offered. */
   readonly guard?: string
 }
 
@@ -37,7 +37,7 @@ export function settingMeta(resource: string, name: string, value: string): Vari
   }
 }
 
-/** Whether an agent decides where it runs, through node attributes or promotion scores. No remedy holds it back. */
+/** Whether an agent controls the resource's placement, through node attributes or promotion scores. No remedy may override it. */
 export function isSteered(inquiry: Inquiry, id: number): boolean {
   const { decision, subject } = inquiry
   const top = topOf(inquiry, id)
@@ -52,7 +52,7 @@ export function isSteered(inquiry: Inquiry, id: number): boolean {
   )
 }
 
-/** Rising values of resource-stickiness; then a default, since another resource may move in its stead. */
+/** Proposes increasing values of resource-stickiness, and then a default, since another resource may move instead. */
 export function stickier(inquiry: Inquiry, id: number): readonly Variation[] {
   const { stickiness } = resourceAt(inquiry.decision.work, id)
   if (isSteered(inquiry, id)) return []

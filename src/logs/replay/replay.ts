@@ -8,7 +8,7 @@ export interface ReplayedAnswer extends Answer {
 
 /** The decision behind an answer, computed again from the input that the scheduler saved. */
 export interface Replay extends Outcome {
-  /** As the log names it: `pe-input-7.bz2`. */
+  /** The file name as it is logged: `pe-input-7.bz2`. */
   readonly input: string
   /** The node that saved it. */
   readonly host: string
@@ -17,10 +17,10 @@ export interface Replay extends Outcome {
 
 /** Only `matches` has causes. */
 export interface Outcome {
-  /** `unconfirmed`: the log has too little of the transition, or the file is of another one, or cannot be read. */
+  /** `unconfirmed` means that the log has too little of the transition, or that the file is unreadable or of another one. */
   readonly result: 'matches' | 'differs' | 'unconfirmed' | 'missing'
   readonly file?: string
-  /** Why it is not `matches`. */
+  /** The reasons why the result is not `matches`. */
   readonly problems: readonly string[]
   readonly causes: readonly Cause[]
 }
@@ -30,7 +30,7 @@ export type CauseKind =
   | ('failure' | 'on-fail' | 'migration-threshold' | 'target-role' | 'configuration')
   | ('move-or-ban' | 'location' | 'colocation' | 'order' | 'stickiness' | 'promotion-score' | 'other')
 
-/** What decided some steps of a transition. */
+/** The cause of some steps of a transition. */
 export interface Cause {
   readonly kind: CauseKind
   /** The constraints, nodes or resources that it is about. */

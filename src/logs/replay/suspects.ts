@@ -15,7 +15,7 @@ import { type Disruption, stays } from './disruptions.ts'
 import { type Inquiry, isSteered, type Reason, settingMeta, stickier, topOf } from './reason.ts'
 import type { Variation } from './trials.ts'
 
-/** Something that speaks against a node. `undo` only tests whether it decided, and is never advice. */
+/** A possible reason why a resource leaves a node. `undo` only tests whether it was decisive, and is never recommended. */
 interface Suspect extends Reason {
   readonly undo: Variation
 }
@@ -38,7 +38,7 @@ export function provenReason(inquiry: Inquiry, disruption: Disruption): Reason |
   return joint(needed)
 }
 
-/** Each would have moved it without the others. */
+/** Combines reasons of which each alone would have moved the resource. */
 function joint(all: readonly Suspect[]): Reason {
   const reason = {
     kind: all[0]?.kind ?? 'other',
@@ -55,7 +55,7 @@ function joint(all: readonly Suspect[]): Reason {
   return { ...reason, remedies: [...all.flatMap(one => one.remedies ?? []), together] }
 }
 
-/** Of the resource, and of those that are colocated with it. */
+/** Collects the suspects for the resource and for those that are colocated with it. */
 function suspectsOf(inquiry: Inquiry, disruption: Disruption): readonly Suspect[] {
   const { work } = inquiry.decision
   const { id, from } = disruption
@@ -156,7 +156,7 @@ function location(inquiry: Inquiry, spot: Spot, { id: primitive, from }: Disrupt
   const reason = { kind: 'location' as const, ids: [id], text, undo }
   const managed = agentManaged(id, subject)
   if (managed) return { ...reason, text: `${text}. ${managed.explanation.slice(0, -1)}`, guard: managed.advice }
-  // Whatever sets the attribute may know that the node is unfit.
+  // The program that sets the attribute may know that the node is unfit.
   const attribute = descendants(element)
     .map(({ attributes }) => attributes.attribute ?? attributes['score-attribute'])
     .find(one => one !== undefined && !one.startsWith('#'))

@@ -2,7 +2,7 @@ import type { Cause, Replay } from './replay.ts'
 
 const most = { causes: 4, steps: 3, consequences: 2, problems: 3 }
 
-/** A heading and labelled lines, not yet wrapped; nothing where the input is missing. */
+/** Formats a replay as a heading and labelled lines, not yet wrapped. Returns `undefined` if the input is missing. */
 export function replayText({ result, file, problems, causes }: Replay): { heading: string; rows: Row[] } | undefined {
   if (result === 'missing') return undefined
   if (result !== 'matches') {

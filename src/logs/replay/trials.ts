@@ -10,13 +10,13 @@ import { nodeChanges } from '../../policy/summary.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { disruptionsOf } from './disruptions.ts'
 
-/** Equal texts stand for equal edits. */
+/** A change to the CIB. Variations with equal texts must have equal edits, since the text is the cache key. */
 export interface Variation {
   readonly text: string
   readonly edit: Edit
 }
 
-/** Replays of one input, in resources times nodes: some seconds. */
+/** The budget for one input, in replays times resources times nodes. It amounts to a few seconds. */
 const mostEffort = 200_000
 const mostReplays = 40
 
@@ -33,7 +33,7 @@ export class Trials {
     this.#subject = subject
   }
 
-  /** Nothing at the limit, or where an edit does not apply. */
+  /** Replays with the changes applied. Returns `undefined` if the limit is reached or an edit does not apply. */
   with(...variations: readonly Variation[]): Decision | undefined {
     const key = variations.map(one => one.text).join('\n')
     if (this.#known.has(key)) return this.#known.get(key)
@@ -51,7 +51,7 @@ export class Trials {
     return this.#known.get(key)
   }
 
-  /** It fences other nodes, disrupts or blocks another resource, runs fewer, or goes against a colocation that held. */
+  /** Whether `after` fences other nodes, disrupts or blocks another resource, runs fewer, or violates a colocation that held. */
   isWorse(after: Decision): boolean {
     const before = this.#before
     const unmet = ({ work }: Decision) => unmetColocations(surveyOf(work, false), this.#subject)

@@ -1,6 +1,6 @@
 import { type Entry, type EntryKind, unnamedHost } from './entry.ts'
 
-/** Adds to entries what only other lines can tell, and drops those that other lines show to be routine. */
+/** Completes entries with details from other lines, and drops those that other lines show to be routine. */
 export function completed(entries: readonly Entry[]): Entry[] {
   const named = entries.filter(({ kind, value }) => value && (kind === 'node-id' || kind === 'node-lost'))
   const names = new Map(named.map(({ value, node }) => [value, node]))
@@ -52,7 +52,7 @@ export function completed(entries: readonly Entry[]): Entry[] {
   })
 }
 
-/** Agents write to pacemaker.log without a host. It is that of the other lines, if they agree. */
+/** Agents write to pacemaker.log without a host. Their entries get the host of the file's other lines, if those agree. */
 function withHosts(entries: readonly Entry[]): Entry[] {
   const hosts = new Map<string, string>()
   for (const { host, told } of entries)
@@ -66,8 +66,8 @@ function withHosts(entries: readonly Entry[]): Entry[] {
 const quarterHour = 900
 
 /**
- * Every node logs the attribute `last-failure`, and again when it joins. It is news if its value is the time of the line, in
- * whichever time zone.
+ * Every node logs the attribute `last-failure`, and again when it joins. It marks a new failure only if its value is the
+ * time of the line, in any time zone.
  */
 function asFailure({ when, ...entry }: Entry): Entry[] {
   const age = (((entry.at / 1000 - Number(when)) % quarterHour) + quarterHour) % quarterHour

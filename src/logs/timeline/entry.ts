@@ -2,27 +2,27 @@ import type { Told } from '../told.ts'
 
 /** The details of an event, as its line has them. A wording captures them in groups of these names. */
 export interface Details {
-  /** The node that it is about; the writer of the line unless the line names one. */
+  /** The node that the event concerns. It is the writer of the line, unless the line names another. */
   readonly node: string
   readonly resource?: string
-  /** Of a resource or a fence device: `monitor`, `stop`, `reboot`, … */
+  /** The action of a resource or a fence device: `monitor`, `stop`, `reboot`, … */
   readonly action?: string
   readonly reason?: string
   /** The reason for a decision as a clause, where the scheduler gives it. */
   readonly why?: string
   /** The node that acts. */
   readonly by?: string
-  /** The program that asks. */
+  /** The program that made the request. */
   readonly client?: string
   readonly device?: string
-  /** Where a resource goes. */
+  /** The node to which a resource moves. */
   readonly to?: string
   /** A time span with its unit: `12000ms`, `20s`. */
   readonly span?: string
   readonly count?: string
   readonly name?: string
   readonly value?: string
-  /** When it happened, if the line only recalls it. */
+  /** The original time of the event, if the line only repeats a record of it. */
   readonly when?: string
 }
 
@@ -58,14 +58,14 @@ type ArbitrationKind =
 export interface Entry extends Details {
   readonly kind: EntryKind
   readonly program: string
-  /** Who wrote the line. */
+  /** The host that wrote the line. */
   readonly host: string
   readonly told: Told
   /** Milliseconds, comparable among the entries of one timeline as far as the hosts' clocks agree. */
   readonly at: number
 }
 
-/** The first wording that matches a line decides; one without a kind makes it pass. */
+/** A message pattern and its kind of event. The first that matches a line applies; one without a kind ignores the line. */
 export type Wording = readonly [kind: EntryKind | undefined, pattern: RegExp, fixed?: Partial<Details>]
 
 export interface Wordings {

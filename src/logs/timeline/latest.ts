@@ -2,7 +2,7 @@ import type { Entry, EntryKind } from './entry.ts'
 import type { FileEntries } from './read.ts'
 import { clockFor } from './timeline.ts'
 
-/** Of each kind, in all files together: a report may have hundreds of rotated logs. */
+/** The limit per kind of event, for all files together. A report may have hundreds of rotated logs. */
 const mostOfKind = 4_000
 
 /** Drops the oldest events of each kind that has too many, and counts them with their file. */

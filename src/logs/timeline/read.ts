@@ -14,7 +14,7 @@ import { sbd } from './wordings/sbd.ts'
 
 const tables = [pacemaker, muster, agents, fenceAgents, sbd, proxmox, qdevice, qnetd, booth, dlm, kernel, systemd]
 const bootMark = /^-- (?:Reboot|Boot \w+) --/
-/** Of each kind the latest are kept, so that routine lines do not displace a fencing. */
+/** The latest events are retained per kind, so that routine lines do not displace a fencing. */
 const mostOfKind = 1_000
 
 export interface FileEntries {

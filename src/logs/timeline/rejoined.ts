@@ -6,11 +6,11 @@ import type { LoggedLine } from '../lines.ts'
 const column = { least: 66, most: 82 }
 const mostPieces = 8
 const quotation = /^[>\s]*/
-/** A time with a year and nothing behind it ends a failure on record. */
+/** Matches the start of a log line. A time followed only by a year is instead the end of a recorded failure. */
 const beginsLine = new RegExp(String.raw`^(?:\S{1,200}?[:-])??${logTime}(?! \d{4}$)`)
 const isNoRest = /^(?:$|[-.`~_=*]{2,}|\[\.\.\.|\[?\w+@\S+.*[#$] |\0)/
 
-/** Passes on the lines of a log with those that a mail program has wrapped made whole. `end` passes on the last. */
+/** Joins the lines that a mail program has wrapped, and passes all lines to `hear`. `end` flushes the last one. */
 export function rejoined(hear: (line: LoggedLine) => void): {
   readonly hear: (line: LoggedLine) => void
   readonly end: () => void
@@ -30,7 +30,7 @@ export function rejoined(hear: (line: LoggedLine) => void): {
       return
     }
     end()
-    // Quotation marks are put before lines that were wrapped already.
+    // Quote markers are added after wrapping, so they do not count towards the width.
     if (!line.found && text !== '' && text.length <= column.most && beginsLine.test(text))
       held = { line, width, pieces: 1 }
     else hear(line)

@@ -2,7 +2,7 @@ import { isInfinite } from '../../formats/agent-results.ts'
 import { duration } from '../duration.ts'
 import type { Entry, EntryKind } from './entry.ts'
 
-/** An event as a clause that stands by itself. */
+/** Describes an event in an independent clause. */
 export function say(entry: Entry): string {
   return clauses[entry.kind](entry)
 }

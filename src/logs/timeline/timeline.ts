@@ -1,12 +1,12 @@
 import type { Told } from '../told.ts'
 import { type Entry, type EntryKind, sameHost } from './entry.ts'
 
-/** Places a line on a scale that all lines of an input share. */
+/** Maps a line to a time, on a scale that all lines of an input share. */
 export type Clock = (told: Told | undefined) => number
 
 const year = 366 * 86_400_000
 
-/** Syslog names no year. If any line lacks it, all are taken as of one year, or of the turn of one. */
+/** Syslog has no year. If any line lacks it, all lines are placed in one year, or around one New Year. */
 export function clockFor(all: readonly Told[]): Clock {
   const timed = all.filter(({ at }) => at !== undefined)
   if (timed.every(({ time = '' }) => /^\d{4}-/.test(time))) return told => told?.at ?? 0
@@ -19,7 +19,7 @@ export function clockFor(all: readonly Told[]): Clock {
   }
 }
 
-/** By time, and each event once although overlapping excerpts, or several daemons of a host, tell it. */
+/** Sorts entries by time, and removes the duplicates from overlapping excerpts or from several daemons of a host. */
 export function timelineOf(entries: readonly Entry[], clock: Clock): Entry[] {
   const seen = new Set<string>()
   const counts = new Map<string, number>()
@@ -45,7 +45,7 @@ export interface Wanted {
   readonly until: number
 }
 
-/** Some logs have whole seconds only, so the bounds include their second. */
+/** Selects entries by kind, node and time. The bounds are widened to whole seconds, since some logs have no fractions. */
 export function within(timeline: readonly Entry[], { kinds, node, from, until }: Wanted): Entry[] {
   const [first, end] = [Math.floor(from / 1000) * 1000, Math.floor(until / 1000) * 1000 + 1000]
   return timeline.filter(
@@ -58,7 +58,7 @@ export function ofKind(entries: readonly Entry[], ...kinds: readonly EntryKind[]
   return entries.find(({ kind }) => kinds.includes(kind))
 }
 
-/** A long log has many: the latest are explained. */
+/** Only this many of the latest runs are explained. */
 const mostRuns = 200
 
 /** Groups entries by subject; `ends` says whether the next one begins a new run. */

@@ -8,7 +8,7 @@ function line(kind: Wording[0], pattern: RegExp, fixed: Wording[2] = {}): Wordin
   return [kind, new RegExp(`^${source}$`), fixed]
 }
 
-/** Muster's own daemon. The suite `failovers-live` and `decisions.test.ts` hold these to what it logs. */
+/** The messages of Muster's own daemon. The suite `failovers-live` and `decisions.test.ts` check them against its logs. */
 export const muster: Wordings = {
   programs: /^muster$/,
   lines: [

@@ -14,7 +14,7 @@ function line(kind: Wording[0], pattern: RegExp, fixed?: Wording[2]): Wording {
 const actions = 'start|stop|monitor|promote|demote|migrate_to|migrate_from|reload|notify'
 const failure = String.raw`(?:\d+ \()?(?<reason>(?:[Uu]nknown error|[Ee]rror|Timed? ?[Oo]ut|[Nn]ot (?:running|installed|configured)|[Ii]nvalid param|[Ii]nsufficient priv|[Uu]nimplemented|OCF_(?:TIMEOUT|SIGNAL)|Internal comm|No (?:executor conn|fence device)|(?:master|[Pp]romoted) \(failed|failed master).*?)`
 
-/** Pacemaker 1.1, 2 and 3. What follows ` | ` in the detail log is cut off before, except for `node-id`. */
+/** The messages of Pacemaker 1.1, 2 and 3. Text after ` | ` in the detail log is removed before matching, except for `node-id`. */
 export const pacemaker: Wordings = {
   programs: /^(?:pacemaker.*|lrmd|crmd|pengine|stonith-ng|stonithd|attrd|cib)$/,
   lines: [
@@ -55,7 +55,7 @@ export const pacemaker: Wordings = {
     // A terminal may have cut off the closing bracket.
     line('agent-error', /<printed>ocf-exit-reason:(?<reason>.*?)(?: \])?$/),
     line('agent-error', /<operation>@<node> output \[ .*?ocf-exit-reason:(?<reason>.*?)(?:\\n| \]$|$)/),
-    // What an agent prints on standard error when all is well.
+    // Agents also print these messages on standard error when they succeed.
     line(undefined, /\S+?[: ](?:stderr:?|error output) \[ (?:.*(?:INFO|DEBUG|WARN|[Ww]arning|[Dd]eprecat)| *\]|\++ )/),
     // The shell and Perl carry on after these complaints about an agent's code.
     line(undefined, /<printed>.*(?:(?:integer expression|(?:unary|binary) operator) expected|Use of uninitialized)/),
@@ -168,7 +168,7 @@ export const pacemaker: Wordings = {
     line('fence-awaited', /Waiting (?<span>\d+s) for <node> to self-fence/),
     line('fenced', /Self-fencing \(\w+\) by <node> for <client> assumed complete/, { by: 'its own watchdog' }),
     line('no-device', /Couldn't find anyone to fence (?:\(\w+\) )?<node>/),
-    // All that the node which runs the agent logs until the next ring has formed. The fencing may need more devices.
+    // The node that runs the agent logs only this until the next ring has formed. The fencing may need more devices.
     line('fence-requested', /Operation '(?:reboot|off)' \[\d+\] .*?(?:targeting|for host) <node> .* returned:? 0\b/),
     line(undefined, /Operation '\w+' \[\d+\].* returned:? 0\b/),
     line(
