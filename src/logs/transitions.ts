@@ -84,16 +84,14 @@ export async function transitionsIn(text: LogText, wanted: ReadonlySet<string>):
     const input = inputName(path) ?? ''
     const ms = millisecondsOf(timeIn(line.text) ?? '')
     of.current = {
-      ...{
-        number: Number(number),
-        input,
-        file: text.file,
-        line: line.number,
-        host,
-        at: ms === undefined ? ms : Math.floor(ms / 1000),
-      },
+      number: Number(number),
+      input,
+      file: text.file,
+      line: line.number,
+      host,
+      at: ms === undefined ? ms : Math.floor(ms / 1000),
       repeats: of.current?.input === input ? (of.current.repeats ?? of.current) : undefined,
-      ...{ planned: of.planned, initiated: new Map(), gaps: !of.whole },
+      planned: of.planned, initiated: new Map(), gaps: !of.whole,
     }
     kept += wanted.has(input) ? 1 : -of.planned.size
     if (wanted.has(input)) log.transitions.push(of.current)
