@@ -43,7 +43,7 @@ async function* cut(text: string, size: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
 }
 
-/** What each reader of logs makes of one. */
+/** The results of all log readers for one log. */
 async function readings(pieces: () => AsyncIterable<Uint8Array>): Promise<unknown> {
   const text = { file: 'log', pieces }
   const notes: string[] = []
@@ -140,7 +140,7 @@ test('of many files the latest events stay, and the others are counted', () => {
   const files = [9, 3].map(day => ({
     dropped: 0,
     entries: Array.from({ length: 3_000 }, (_, line) => ({
-      ...{ kind: 'load' as const, node: 'a', host: 'a', program: 'crmd', at: 0 },
+      kind: 'load' as const, node: 'a', host: 'a', program: 'crmd', at: 0,
       told: { file: `${day}`, line, at: Date.UTC(2024, 2, day) + line },
     })),
   }))

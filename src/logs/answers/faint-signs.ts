@@ -18,8 +18,8 @@ const ofHosts: readonly EntryKind[] = [
 const ofResources: readonly EntryKind[] = ['agent-error', 'agent-output', 'unplaceable']
 
 /**
- * Where nothing new is to be told: events that a longer log has many of, without harm. `beside`: the old or routine answers,
- * which say more of their resources, but must not stand in for what happened to a node.
+ * Fallback answers for when there is no major one, from events that are common and often harmless. `beside` has the minor
+ * answers. They take precedence for resources, but do not replace answers about nodes.
  */
 export function faintSigns(
   evidence: Evidence,
@@ -34,7 +34,7 @@ export function faintSigns(
       (_, next, pause) => next.kind === 'node-lost' && pause > minute,
     )
   const losses = runs(['node-lost']).map(run => lossAnswer(run, evidence))
-  // The diagnosis of the membership says more, except where resources went.
+  // The membership diagnosis is more detailed, but does not show where resources were recovered.
   if (departures.length > 0) return losses.filter(({ chain }) => chain.some(({ role }) => role === 'recovery'))
   const shutdowns = runs(['node-shutdown']).filter(run => !run.some(one => evidence.used.has(one)))
   return [
@@ -47,7 +47,7 @@ export function faintSigns(
 function shutdownAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const [entry] = run
   return {
-    ...{ kind: 'host', ...dated(entry) },
+    kind: 'host', ...dated(entry),
     text: `${sentence(say(entry))} That is an orderly stop of the cluster software, requested on that node, and no reaction of the cluster to a failed resource.`,
     chain: links(evidence, 'trigger', run),
     unknown: [`Who or what stopped it: see the system log of ${entry.node} just before.`],
@@ -61,7 +61,7 @@ function lossAnswer(run: Run, evidence: Evidence): DatedAnswer {
     one => (one.action === 'start' || one.action === 'promote') && !sameHost(one.node, node),
   )
   return {
-    ...{ kind: 'host', ...dated(run[0]) },
+    kind: 'host', ...dated(run[0]),
     text: sentence(say(run[0]) + (asked ? ` after ${say(asked)}` : '')) + sayStarted(started),
     chain: [...links(evidence, 'trigger', [asked, ...run]), ...inferred(links(evidence, 'recovery', started))],
     unknown: asked
@@ -73,7 +73,7 @@ function lossAnswer(run: Run, evidence: Evidence): DatedAnswer {
 function signAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const [entry] = run
   return {
-    ...{ kind: entry.resource ? 'resource' : 'host', ...dated(entry), minor: entry.kind === 'agent-output' },
+    kind: entry.resource ? 'resource' : 'host', ...dated(entry), minor: entry.kind === 'agent-output',
     text: sentence(say(entry)),
     chain: links(evidence, 'trigger', run),
     unknown: [openAfter(entry, evidence)],

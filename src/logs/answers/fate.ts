@@ -3,7 +3,7 @@ import { say } from '../timeline/say.ts'
 import { ofKind, within } from '../timeline/timeline.ts'
 import { type Evidence, hostTrouble, minute } from './answer.ts'
 
-/** What a node that the others lost has logged of that moment. */
+/** The explanation of a node's loss that its own log gives. */
 export interface Fate {
   /** Follows "it had left the cluster". */
   readonly clause: string
@@ -11,10 +11,10 @@ export interface Fate {
   readonly unknown: readonly string[]
 }
 
-/** `from`: the first sign of the loss. `until`: when the node was fenced. */
+/** `from` is the time of the first symptom of the loss, and `until` the time of the fencing. */
 export function fateOf(evidence: Evidence, node: string, from: number, until: number): Fate {
   const own = evidence.timeline.filter(one => sameHost(one.host, node))
-  // A node notices before or after the others, and one that was stalled only when it runs again.
+  // A node may detect the loss before or after its peers. A stalled node detects it only when it runs again.
   const near = (...kinds: Entry['kind'][]) => within(own, { kinds, from: from - minute / 4, until })
   const trouble = hostTrouble(evidence, node, from + minute / 4).filter(one => one.at <= until)
   const fatal = ofKind(trouble, 'panic', 'daemon-died')
@@ -22,19 +22,19 @@ export function fateOf(evidence: Evidence, node: string, from: number, until: nu
   const died = ofKind(trouble, 'corosync-lost')
   if (died)
     return {
-      ...{ clause: ': corosync had ended there, while the host kept running', entry: died },
+      clause: ': corosync had ended there, while the host kept running', entry: died,
       unknown: [`Why corosync ended: see \`journalctl -u corosync\` on ${node}.`],
     }
   const [stalled] = near('stalled')
   if (stalled)
     return {
-      ...{ clause: `, after ${say(stalled)}`, entry: stalled },
+      clause: `, after ${say(stalled)}`, entry: stalled,
       unknown: [`What held up ${node}: see its load, and the hypervisor's log of backups, snapshots and migrations.`],
     }
   const [alone] = near('node-lost').filter(one => !sameHost(one.node, node))
   if (alone)
     return {
-      ...{ clause: '. It kept running and lost the others too, which points to the network', entry: alone },
+      clause: '. It kept running and lost the others too, which points to the network', entry: alone,
       unknown: [`Where the network failed: see the kernel's log on ${node}, and those of the switches.`],
     }
   const lived = own.some(one => one.at > from + 1000 && one.at < until)

@@ -15,7 +15,7 @@ export const acting: readonly EntryKind[] = [
 export const failing: readonly EntryKind[] = ['no-device', 'device-failed', 'fence-failed', 'fence-given-up']
 const kinds = new Set([...beginning, ...acting, ...failing, 'fenced', 'fenced-alive'])
 
-/** Each attempt to fence one node, with its retries, up to its success. */
+/** Groups the entries into fencings, each with its retries up to its success. */
 export function fencingsIn(timeline: readonly Entry[]): Run[] {
   return runsOf(
     timeline.filter(({ kind }) => kinds.has(kind)),
@@ -23,13 +23,13 @@ export function fencingsIn(timeline: readonly Entry[]): Run[] {
     (run, next, pause) => {
       const done = ofKind(run, 'fenced', 'fence-received')
       if (!done) return pause > 20 * minute
-      // Hosts tell of one fencing by clocks that differ a little.
+      // Several hosts log one fencing, and their clocks differ slightly.
       return next.at - done.at > (beginning.includes(next.kind) ? 5_000 : 3 * minute)
     },
   )
 }
 
-/** The request of an operator or a script. The controller, cman and dlm (stonith-api) only react to a loss. */
+/** Finds the request of an operator or a script. The controller, cman and dlm (stonith-api) only react to a loss. */
 export function orderIn(run: Run): Entry | undefined {
   const order = run.find(({ client }) => client !== undefined && !/^(?:crmd|pacemaker-|stonith-api)/.test(client))
   return order?.client === 'cman' || order?.by === 'a human' || ofKind(run, 'fence-wanted') ? undefined : order
@@ -39,16 +39,16 @@ export function orderIn(run: Run): Entry | undefined {
 export interface Departure {
   readonly ids: readonly NodeId[]
   readonly witness: string | undefined
-  /** Nodes that had left earlier and were not back. */
+  /** Nodes that had left earlier and had not rejoined. */
   readonly absent: readonly NodeId[]
-  /** The first sign: a link that went down, or a late token. */
+  /** The first symptom: a link that went down, or a late token. */
   readonly first: { readonly at: number; readonly told: Told }
   readonly formed: number
 }
 
 export const peerIsGone = /no longer part of|unexpectedly down|not been seen|no longer available/
 
-/** The node of a departure that has this name; `undefined` if the lines leave doubt. */
+/** The id of the departed node with this name, or `undefined` if the logs do not establish it. */
 export function idIn(departure: Departure, name: string, timeline: readonly Entry[]): NodeId | undefined {
   const { ids, witness, formed } = departure
   const named = timeline.filter(
@@ -61,7 +61,7 @@ export function idIn(departure: Departure, name: string, timeline: readonly Entr
   return lost.length === 0 || lost.some(({ node }) => sameHost(node, name)) ? ids[0] : undefined
 }
 
-/** The fencing that was under way before the first sign of a departure, and so explains it. */
+/** Finds the fencing that was in progress before the first symptom of a departure, and so explains it. */
 export function fencingBefore(
   departure: Departure,
   fencings: readonly Run[],
@@ -69,7 +69,7 @@ export function fencingBefore(
 ): { readonly id: NodeId; readonly entry: Entry }[] {
   const { first, witness, absent, formed } = departure
   return fencings.flatMap(run => {
-    // A bystander hears of a fencing only when the ring has formed without its target.
+    // An uninvolved node learns of a fencing only when the ring has formed without its target.
     const [report] = run
     const stopFailed = within(timeline, {
       kinds: ['operation-failed'],
@@ -84,7 +84,7 @@ export function fencingBefore(
     if (run[0].at > first.at || lastOf(run).at < first.at - 3 * minute) return []
     const forLoss = run.some(({ reason = '' }) => peerIsGone.test(reason))
     const own = run.some(({ reason }) => reason !== undefined) && !forLoss
-    // Another host's clock may be ahead or behind: it counts only if the fencing has a reason of its own.
+    // Another host's clock may differ, so its lines count only if the fencing has a reason other than the loss.
     const before = run.filter(
       one => precedes(one, first) && (own || witness === undefined || sameHost(one.host, witness)),
     )

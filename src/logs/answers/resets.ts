@@ -15,7 +15,7 @@ const alarms: readonly EntryKind[] = [
 const ofDisk = ({ kind }: Entry): boolean => kind.startsWith('disk')
 const restarts: readonly EntryKind[] = ['boot', 'zeros']
 
-/** Nodes that their own watchdog reset, or nearly did, and reboots that nothing else accounts for. */
+/** Explains watchdog resets, near resets, and the reboots that no other answer accounts for. */
 export function resetAnswers(evidence: Evidence): DatedAnswer[] {
   const runs = (kinds: readonly EntryKind[]) =>
     runsOf(
@@ -78,7 +78,7 @@ function watchdogAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const misfit = awaited && cause === awaited ? " The device's sync_timeout must be below sbd's watchdog timeout." : ''
   for (const one of boots) evidence.used.add(one)
   return {
-    ...{ kind: fired || boots.length > 0 ? 'reset' : 'host', ...dated(alarm) },
+    kind: fired || boots.length > 0 ? 'reset' : 'host', ...dated(alarm),
     text:
       sentence(cause && cause !== alarm ? `${say(alarm)} after ${say(cause)}` : say(alarm)) +
       (lost && !inquorate ? ` At that time ${say(lost)}.` : '') +
@@ -108,7 +108,7 @@ function watchdogAnswer(run: Run, evidence: Evidence): DatedAnswer {
   }
 }
 
-/** pve-ha-crm closes its own watchdog when quorum is lost; that of pve-ha-lrm runs on. */
+/** Whether the entry shows that the watchdog is fed. pve-ha-crm does not count: the watchdog of pve-ha-lrm keeps running. */
 function feeds({ kind, program }: Entry): boolean {
   return kind === 'watchdog-fed' && program !== 'pve-ha-crm'
 }
@@ -132,7 +132,7 @@ function rebootAnswer(run: Run, evidence: Evidence): DatedAnswer[] {
     return []
   return [
     {
-      ...{ kind: cause?.kind === 'panic' ? 'reset' : 'host', ...dated(run[0]) },
+      kind: cause?.kind === 'panic' ? 'reset' : 'host', ...dated(run[0]),
       text: sentence(
         `${say(ofKind(run, 'boot') ?? run[0])}${cause ? ` after ${say(cause)}` : '; these logs do not show why'}`,
       ),
@@ -154,7 +154,7 @@ function rebootAnswer(run: Run, evidence: Evidence): DatedAnswer[] {
   ]
 }
 
-/** The reset by Proxmox's watchdog comes a minute after the loss of quorum, often before its last lines reach the disk. */
+/** Finds the cause of a Proxmox watchdog reset. It comes a minute after quorum is lost, often before the last lines reach disk. */
 function starvingOfProxmox({ node, at, program }: Entry, { timeline }: Evidence): Entry | undefined {
   const kinds = ['quorum-lost', 'quorum-gained', 'lock-lost', 'cannot-send', 'watchdog-fed'] as const
   const all = within(timeline, { kinds, node, from: at - (program === 'kernel' ? 8 : 2) * minute, until: at })
@@ -168,7 +168,7 @@ function starvedAnswer(run: Run, cause: Entry, evidence: Evidence): DatedAnswer 
   const signs = within(evidence.timeline, { kinds: ['watchdog-armed', 'lock-lost'], node, from: 0, until: at }).at(-1)
   const how = 'the HA watchdog reset it, as it does after 60 s'
   return {
-    ...{ kind: 'reset', ...dated(run[0]) },
+    kind: 'reset', ...dated(run[0]),
     text: `${sentence(`${node} rebooted after ${say(cause)}`)} ${signs ? `Most likely ${how}` : `If HA was active there, ${how}`}.`,
     chain: [...inferred(links(evidence, 'trigger', [cause, signs])), ...inferred(links(evidence, 'fencing', run))],
     unknown: ["Whether the watchdog expired: its last lines are often lost. See pve-ha-crm's log on the other nodes."],
