@@ -52,8 +52,8 @@ export type AttributeUpdate = Rec & {
 }
 
 /**
- * A member's own attributes, as it reports them on a new ring. `since` is the sequence number of the ring on which they began, and
- * identifies the node's incarnation. `fenced` gives, for each fenced node, the last ring on which it was seen before the fencing.
+ * A member's own attributes, as it reports them on a new ring. `since` identifies its incarnation: the sequence number of its first ring
+ * with other nodes since it started or returned from fencing. `fenced` gives each fenced node's last ring before the fencing.
  * (spec/cluster/attribute-values.mu:26)
  */
 export type AttributeSnapshot = Rec & {

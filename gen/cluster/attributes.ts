@@ -269,7 +269,7 @@ function onRegular(x: AttributesWork, { ring, members }: Regular): void {
 }
 
 /**
- * This machine is below the controller in the stack, so all snapshots are delivered before the last status report.
+ * This machine is below the controller in the stack, so each member sends its snapshot before its status report.
  * (spec/cluster/attributes.mu:70)
  */
 function onSynchronized(x: AttributesWork): void {
@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '05133b73fc8f25dc9df945e1ed0f986a3e680c147f53da644cb66303d4288dbb',
+  hash: '300b976769ddcac6af5436110155cc6e27908d0d0cf002c7f58e4b22f2e53ffb',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -280,7 +280,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `status-exchange`: rebuilds the status on a new ring.
  * - `results`: records the results of operations and fencing.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
- * - `satellites`: tracks the satellites that run resources.
+ * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
  * - `shutdown`: shuts a node down cleanly.
  * - `transition`: computes, executes and aborts transitions.
  *
@@ -420,7 +420,9 @@ export interface ControllerState {
    * The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
    */
   readonly quorate: boolean
-  /** This daemon has not yet been part of a cluster that has finished waiting for its nodes. */
+  /**
+   * This daemon has not yet been part of a cluster that has finished its startup wait for absent nodes (see `joining`).
+   */
   readonly fresh: boolean
   /** The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation. */
   readonly since: number
@@ -1592,7 +1594,10 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   }
 }
 
-/** Updates `reloadable` after an operation. (spec/cluster/controller/results.mu:39) */
+/**
+ * Removes a reloaded instance from `reloadable`, and aborts the transition if the instance was demoted instead.
+ * (spec/cluster/controller/results.mu:39)
+ */
 function followReload(x: ControllerWork, node: NodeId, job: Job): void {
   const { state } = x
   const instance = Instance$({ name: job.name, number: job.number })
@@ -1618,8 +1623,8 @@ function followReload(x: ControllerWork, node: NodeId, job: Job): void {
 }
 
 /**
- * After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
- * migrations or repeated probes are complete. (spec/cluster/controller/results.mu:50)
+ * After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:50)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
@@ -1706,8 +1711,8 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 }
 
 /**
- * Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
- * transition may be missing or aborted. (spec/cluster/controller/requests.mu:37)
+ * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:37)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -2044,7 +2049,7 @@ function advance(x: ControllerWork): void {
 }
 
 /**
- * The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
+ * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
  * (spec/cluster/controller/transition.mu:71)
  */
 function takeReady(x: ControllerWork): List<number> {
@@ -2127,7 +2132,10 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   }
 }
 
-/** Fires the `unabortableSteps` steps of an aborted transition. (spec/cluster/controller/transition.mu:118) */
+/**
+ * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
+ * (spec/cluster/controller/transition.mu:118)
+ */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:119:5')
@@ -2942,7 +2950,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '6f03544260b972188be601a7e2cb0786fbe003f8c10da9d43abdd486f7c0452e',
+  hash: 'd5ebad55434acd3211a870a9ba13209db94ac003c34886683f206518e11ce2d2',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

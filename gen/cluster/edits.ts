@@ -19,7 +19,7 @@ export type Content =
   | Rec & { readonly kind: 'Delta'; readonly source: string; readonly compiled: string }
 
 /**
- * The description of an edit in the history. `at` is in seconds. `undo` restores the previous XML, and `bytes` is its size.
+ * The description of an edit in the history. `at` is in seconds. `undo` is the delta back to the previous XML, and `bytes` is its size.
  * (spec/cluster/edits.mu:14)
  */
 export type Remark = Rec & {
@@ -31,8 +31,9 @@ export type Remark = Rec & {
 
 /**
  * An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
- * the resources whose parameters it changes. `resolves`: the operator has dealt with the preserved conflicts. The XML includes the
- * standby state of every node. (spec/cluster/edits.mu:19)
+ * the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
+ * deleted. The XML includes the standby state of every node, so an edit that changes it clears the overrides made by `SetStandby`.
+ * (spec/cluster/edits.mu:19)
  */
 export type Edit = Rec & {
   readonly token: string

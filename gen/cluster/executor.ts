@@ -71,7 +71,7 @@ import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../
 
 /**
  * The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
- * runs settling stops (see `cluster/recovery`). It sends no messages.
+ * runs settling stops: repeated stops that inform an agent of an abandoned restart (see `cluster/recovery`). It sends no messages.
  *
  * The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
  * agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.
@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b551bfe15916a47686e47ac8529ab89794f86631ec083cc3167aa0ba7f5497b5',
+  hash: '8ad9428217bc6fda9461fb42502109484e2d0af9173344cfba6fca47823bc322',
   config: settings.fields,
   phases: [],
   state: rules.state,

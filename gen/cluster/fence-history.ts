@@ -70,7 +70,7 @@ export type EventDated = Rec & { readonly kind: 'EventDated'; readonly event: Fe
 
 /**
  * `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
- * ring includes the target, and the request is not repeated there because that could fence it twice.
+ * ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
  * (spec/cluster/fence-history.mu:20)
  */
 export type FenceOutcome = 'AsOrdered' | 'Rebooted' | 'AllFailed' | 'Interrupted'
@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '5be34738ff34550c1209a1deed36a3ab8ec80c350e012baf9d764c9b6a04d383',
+  hash: '7cc46fb8482df780eaf34593b9fea4c71171058a85f4f1217115a8d546979e11',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -30,7 +30,7 @@ const { itemAt, sum, valueAt } = partialOps(file)
  * - `check`: `pcmk_host_check`.
  * - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
  * - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
- * - `elsewhere`: its fixed plug is the name of another node.
+ * - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target.
  * - `unfences`: it provides unfencing. (spec/cluster/fence-levels.mu:13)
  */
 export type Device = Rec & {

@@ -108,7 +108,7 @@ export type Reappeared = Rec & { readonly kind: 'Reappeared'; readonly node: Nod
 export type SwitchedOffLate = Rec & { readonly kind: 'SwitchedOffLate'; readonly node: NodeId }
 
 /**
- * An attempt was abandoned after these devices had switched off their supplies of the node.
+ * An attempt was abandoned after these devices had switched off their power supplies of the node.
  * (spec/cluster/fencer.mu:34)
  */
 export type LeftSwitchedOff = Rec & {
@@ -645,8 +645,8 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
 }
 
 /**
- * Ends a void attempt in the middle of a level. Supplies that it has switched off stay off, as after a failed level: another node
- * may be fencing the same target, and an `on` between its `off` calls would keep the target running.
+ * Ends a void attempt in the middle of a level. Power supplies that it has switched off stay off, as after a failed level: another
+ * node may be fencing the same target, and an `on` between its `off` calls would keep the target running.
  * (spec/cluster/fencer.mu:197)
  */
 function abandon(x: FencerWork, node: NodeId): void {
@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'fa3051bd79bf06239144fe9d0e7f863381863f588bb7c5b1c76ac7489805c4c9',
+  hash: 'bbd4611aa7ab9f4d258a7bfc1396b42043b1f732e436f6c2cedcf1d7a00fa892',
   config: settings.fields,
   phases: [],
   state: rules.state,

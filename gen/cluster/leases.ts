@@ -55,8 +55,8 @@ import {
 import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
 /**
- * The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon has
- * died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
+ * The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon (booth)
+ * has died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
  * one cannot bring the grant back.
  *
  * Grants and revocations arrive as requests (`ApplyRequest`), and are ordered by their `SequenceNumber`. On a new ring, the members
@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'eebd574896df43ef6ee07aa098da6f7548bdcd20d3514c3b4a8b530ba5ee288a',
+  hash: '291c81f262faa54a14f0caddb056d297ce2531c5ae32bfa1b0017b4381f53ab9',
   config: settings.fields,
   phases: [],
   state: rules.state,

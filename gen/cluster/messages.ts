@@ -102,7 +102,7 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `fresh`: the sender has not been part of a running cluster since its daemon started.
  * - `departed`: the sender has completed its shutdown and only has to exit.
  * - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
- * - `panics`: the sender's cluster has had quorum at some time.
+ * - `panics`: the sender's cluster has had quorum at some time, which `no-quorum-policy=fence` requires before it takes effect.
  * - `now`: the cluster time known to the sender, in seconds.
  * - `own`: the sender's resource history and fail counts.
  * - `cleanups`: resources on the sender whose cleanup is still to be done.

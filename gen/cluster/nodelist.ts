@@ -82,19 +82,24 @@ export type Roster = Rec & {
   readonly gone: SortedSet<NodeId>
 }
 
-/** The reason why a node cannot be added to the CIB or removed from it yet. (spec/cluster/nodelist.mu:26) */
+/**
+ * The reason why a node cannot be added to the CIB or removed from it yet. `Mismatch`: the members' files disagree about it.
+ * `Unlisted`, `NameTaken`: it has joined, but is not listed or has another node's name. `StillOnline`, `Unclean`: it is delisted, but is
+ * a member or may run resources. `NotDynamic`: it is a member that has not reported a file with `dynamic: 1`.
+ * (spec/cluster/nodelist.mu:28)
+ */
 export type Obstacle = 'Mismatch' | 'Unlisted' | 'NameTaken' | 'StillOnline' | 'Unclean' | 'NotDynamic'
 
-/** From the runtime: corosync.conf was reloaded. (spec/cluster/nodelist.mu:29) */
+/** From the runtime: corosync.conf was reloaded. (spec/cluster/nodelist.mu:31) */
 export type Relisted = Rec & { readonly kind: 'Relisted'; readonly listing: Listing; readonly succeeded: boolean }
 
 /**
  * Multicasts a snapshot in the ring's total order. `NodelistShared` delivers it.
- * (spec/cluster/nodelist.mu:31)
+ * (spec/cluster/nodelist.mu:33)
  */
 export type ShareNodelist = Rec & { readonly kind: 'ShareNodelist'; readonly snapshot: Snapshot }
 
-/** spec/cluster/nodelist.mu:32 */
+/** spec/cluster/nodelist.mu:34 */
 export type NodelistShared = Rec & {
   readonly kind: 'NodelistShared'
   readonly snapshot: Snapshot
@@ -103,21 +108,21 @@ export type NodelistShared = Rec & {
 
 /**
  * From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
- * (spec/cluster/nodelist.mu:34)
+ * (spec/cluster/nodelist.mu:36)
  */
 export type RosterIs = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
 
-/** spec/cluster/nodelist.mu:35 */
+/** spec/cluster/nodelist.mu:37 */
 export type Amend = Rec & {
   readonly kind: 'Amend'
   readonly added: SortedMap<NodeId, NodeEntry>
   readonly removed: SortedSet<NodeId>
 }
 
-/** To the runtime: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:37) */
+/** To the runtime: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:39) */
 export type PeersAre = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
 
-/** Reports an obstacle to the operator, once each time that it arises. (spec/cluster/nodelist.mu:39) */
+/** Reports an obstacle to the operator, once each time that it arises. (spec/cluster/nodelist.mu:41) */
 export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
 
 export const ListingShape: RecordShape = {
@@ -291,7 +296,7 @@ function react(name: string): Reaction<NodelistWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/nodelist.mu:60 */
+/** spec/cluster/nodelist.mu:62 */
 function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   const { state } = x
   state.installed = x.wrote(11, ring)
@@ -301,7 +306,7 @@ function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   updatePeers(x)
 }
 
-/** spec/cluster/nodelist.mu:67 */
+/** spec/cluster/nodelist.mu:69 */
 function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   const { state } = x
   if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // the input is from an earlier ring
@@ -310,7 +315,7 @@ function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   }
 }
 
-/** spec/cluster/nodelist.mu:72 */
+/** spec/cluster/nodelist.mu:74 */
 function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): void {
   const { state } = x
   if (!x.asked(17, succeeded)) return x.refuse(17) // the reload failed, so the previous nodelist still applies
@@ -326,7 +331,7 @@ function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): voi
   share(x)
 }
 
-/** spec/cluster/nodelist.mu:97 */
+/** spec/cluster/nodelist.mu:99 */
 function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistShared): void {
   const { state } = x
   if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // the input is from an earlier ring
@@ -334,7 +339,7 @@ function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistSh
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:102 */
+/** spec/cluster/nodelist.mu:104 */
 function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   const { state } = x
   if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // the value is unchanged
@@ -342,7 +347,7 @@ function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:83 */
+/** spec/cluster/nodelist.mu:85 */
 function share(x: NodelistWork): void {
   const { config, state } = x
   x.emit(ShareNodelist$({
@@ -357,8 +362,8 @@ function share(x: NodelistWork): void {
 }
 
 /**
- * Updates the transport's peers. A delisted member stays a peer until it leaves, because cutting it off would get it fenced.
- * (spec/cluster/nodelist.mu:88)
+ * Updates the transport's peers (`reached`). A delisted member stays one until it leaves, because cutting it off would get it fenced.
+ * (spec/cluster/nodelist.mu:90)
  */
 function updatePeers(x: NodelistWork): void {
   const { state } = x
@@ -369,7 +374,7 @@ function updatePeers(x: NodelistWork): void {
   x.emit(PeersAre$({ kind: 'PeersAre', peers }))
 }
 
-/** spec/cluster/nodelist.mu:108 */
+/** spec/cluster/nodelist.mu:110 */
 function decide(x: NodelistWork): void {
   const { state } = x
   if (!x.asked(2, state.roster !== null)) return // a CIB changes with quorum only
@@ -388,7 +393,7 @@ function decide(x: NodelistWork): void {
   } else {}
 }
 
-/** spec/cluster/nodelist.mu:114 */
+/** spec/cluster/nodelist.mu:116 */
 function amend(x: NodelistWork, cib: Roster): void {
   const { state } = x
   const known = keysOf(cib.names)
@@ -419,14 +424,14 @@ function amend(x: NodelistWork, cib: Roster): void {
   }
 }
 
-/** Forgets the delistings of the nodes that are no longer in the CIB. (spec/cluster/nodelist.mu:150) */
+/** Forgets the delistings of the nodes that are no longer in the CIB. (spec/cluster/nodelist.mu:152) */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '151:29').delisted, kept)))
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '153:29').delisted, kept)))
   state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
-/** spec/cluster/nodelist.mu:155 */
+/** spec/cluster/nodelist.mu:157 */
 function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   const { state } = x
   for (const [node, obstacle] of pairs(now)) {
@@ -439,7 +444,7 @@ function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
 
 /**
  * The nodelists of the files with the highest version. Older files are ignored.
- * (spec/cluster/nodelist.mu:131)
+ * (spec/cluster/nodelist.mu:133)
  */
 function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   return setOf<SortedSet<NodeId>>(
@@ -449,19 +454,19 @@ function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   )
 }
 
-/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:134) */
+/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:136) */
 function listedByAll(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
 }
 
-/** spec/cluster/nodelist.mu:135 */
+/** spec/cluster/nodelist.mu:137 */
 function listedByNone(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
 }
 
 /**
  * The nodes to add. Only members of this ring qualify, so a join from before a node's removal does not bring it back.
- * (spec/cluster/nodelist.mu:138)
+ * (spec/cluster/nodelist.mu:140)
  */
 function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
   const { state } = x
@@ -497,32 +502,32 @@ const settings: Settings<NodelistConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 90, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
-  /* 1 */ { kind: 'assign', file, line: 91, column: 5, text: 'reached := peers', field: 'reached' },
-  /* 2 */ { kind: 'when', file, line: 109, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 3 */ { kind: 'when', file, line: 109, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 4 */ { kind: 'if', file, line: 111, column: 8, text: 'off == {}' },
-  /* 5 */ { kind: 'if', file, line: 111, column: 41, text: 'listing.dynamic' },
-  /* 6 */ { kind: 'if', file, line: 127, column: 8, text: 'added != {} or removed != {}' },
-  /* 7 */ { kind: 'assign', file, line: 151, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 8 */ { kind: 'assign', file, line: 152, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 9 */ { kind: 'if', file, line: 157, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 10 */ { kind: 'assign', file, line: 159, column: 5, text: 'obstacles := now', field: 'obstacles' },
-  /* 11 */ { kind: 'assign', file, line: 61, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 12 */ { kind: 'assign', file, line: 62, column: 5, text: 'joined := members', field: 'joined' },
-  /* 13 */ { kind: 'assign', file, line: 63, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 14 */ { kind: 'assign', file, line: 64, column: 5, text: 'roster := None', field: 'roster' },
-  /* 15 */ { kind: 'when', file, line: 68, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
-  /* 16 */ { kind: 'if', file, line: 69, column: 8, text: 'listing.dynamic' },
-  /* 17 */ { kind: 'when', file, line: 73, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
-  /* 18 */ { kind: 'when', file, line: 74, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
-  /* 19 */ { kind: 'assign', file, line: 76, column: 5, text: 'listing := now', field: 'listing' },
-  /* 20 */ { kind: 'when', file, line: 77, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
-  /* 21 */ { kind: 'assign', file, line: 78, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
-  /* 22 */ { kind: 'when', file, line: 98, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
-  /* 23 */ { kind: 'assign', file, line: 99, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 24 */ { kind: 'when', file, line: 103, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
-  /* 25 */ { kind: 'assign', file, line: 104, column: 5, text: 'roster := Some(now)', field: 'roster' },
+  /* 0 */ { kind: 'when', file, line: 92, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
+  /* 1 */ { kind: 'assign', file, line: 93, column: 5, text: 'reached := peers', field: 'reached' },
+  /* 2 */ { kind: 'when', file, line: 111, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 111, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 113, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 113, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 129, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 153, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 159, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 161, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 63, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 64, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 65, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 66, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 70, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 71, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 75, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
+  /* 18 */ { kind: 'when', file, line: 76, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
+  /* 19 */ { kind: 'assign', file, line: 78, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 79, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
+  /* 21 */ { kind: 'assign', file, line: 80, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 100, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 101, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 105, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
+  /* 25 */ { kind: 'assign', file, line: 106, column: 5, text: 'roster := Some(now)', field: 'roster' },
 ]
 
 const rules: Rules<NodelistConfig, NodelistState> = {
@@ -541,7 +546,7 @@ const rules: Rules<NodelistConfig, NodelistState> = {
   draft: (before, write) => produce<NodelistState, Open<NodelistState>>(before, write),
 }
 
-/** spec/cluster/nodelist.mu:41 */
+/** spec/cluster/nodelist.mu:43 */
 export const Nodelist: Machine<NodelistConfig, NodelistState, {
   hears: Regular | SyncDone | Relisted | NodelistShared | RosterIs,
   emits: ShareNodelist | PeersAre | Amend | Deferred,

@@ -34,9 +34,9 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
 /**
  * A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
  *
- * The numbers are Pacemaker's. Execution status -1 is pending, and 0 is done. Exit code 0 is success, 5 not installed, 7 not running,
- * 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `latest` set is the record of the last
- * failure.
+ * The numbers are Pacemaker's. Execution status -1 is pending, 0 done, and 7 not installed. Exit code 0 is success, 5 not installed,
+ * 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `isLastFailure` set is
+ * the record of the last failure, and one whose `parameters` are `Restarting` has outdated parameters.
  */
 
 const file = 'spec/cluster/outcomes.mu'
@@ -516,7 +516,8 @@ export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedS
 
 /**
  * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
- * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:292)
+ * since no probe would find them, and those that are running and `pinned`, which means under a ticket's `loss-policy=fence`.
+ * (spec/cluster/outcomes.mu:292)
  */
 export function keptByCleanup(
   own: Own,

@@ -36,7 +36,7 @@ const { int } = partialOps(file)
  *
  * - `followers`: for each step, the steps that wait for it.
  * - `flying`: the operations in flight, with the ids of their steps.
- * - `load`: for each host, how many of those count towards its window.
+ * - `load`: for each host, how many of those count towards its window, the controller's limit on probes and starts in flight per node.
  * - `fences`, `releases`: the fencing steps and the shutdown steps. (spec/cluster/progress.mu:13)
  */
 export type StepIndex = Rec & {

@@ -61,13 +61,13 @@ import { type Ring, RingShape } from '../totem/types.ts'
  * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
  * - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
  * operator confirms the fencing of a node only if it is off.
- * - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
+ * - While a node reboots a target through several devices, at most one other attempt to do so overlaps with it.
  * - Watchdogs work as `cluster/watchdog` assumes.
- * - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
- * involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon on
- * each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
+ * - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
+ * ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
+ * on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
  * restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
- * - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
+ * - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
  * - An acknowledged change survives while one disk that stored it does.
  */
 
@@ -389,7 +389,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '6ee6023da80089095bb15c764d8dea6c00f0b80b880f8e3d411de5f024709334',
+  hash: '748b260863619f3dc93b04310b6a70997fbf80c8fe5ddddd9ef72798da65bdd5',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -501,7 +501,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 }
 
 /**
- * Traces may lack the nodes that made a change, and then its ancestors are unknown.
+ * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
  * (spec/cluster/properties.mu:88)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
@@ -544,7 +544,7 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '796af76a06ef7c477f6b56434febef927a00ecf30f4a90c633ca8ef3f1d3f891',
+  hash: '3008103e8c4d53dfde6e47978b26d8d1cdcfd1a902a88f22099b2ea2dafa2c51',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -706,7 +706,7 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '1e27cf98b7291e7defdcfa53cea3f0221897593dc39899c9445569bcab23d1eb',
+  hash: 'd4358c2cb9b5eedc00edccfae3ff3bfa847e592dbfadb77d1f03fceb094eae02',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -871,7 +871,7 @@ export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: '71a2ba19db152c9c6b7344c09ecab2862aecfe2001cff05e99867bd14a24685e',
+  hash: 'dd1bb5a6f0ed23770b592bfe538a205caf3476584b1105fd5a7927da9ef3f887',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -983,7 +983,7 @@ export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: '7c2129e3a71ded06acbd270dd14827faf5557fbe22b3a820cc8ad9fada266540',
+  hash: 'f87dfdc3cfa2069cb4a0cd23faf5a5d826be3ad559d20889c39590beaf18304d',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

@@ -73,8 +73,8 @@ import { type Attached, AttachedShape, type Detached, DetachedShape } from '../s
  * parent's commands to a local `Executor`, and keeps its own resource history as a member does. Without a parent, its resources and
  * their monitors keep running.
  *
- * Each session begins with a `RequestState` from the parent, which the satellite answers with its whole history. It then executes each
- * `RemoteCommand` of that session, and sends the results in `SendReport`. Commands of any other session are dropped.
+ * The parent is the ring member to which the satellite is attached. It begins each session with `RequestState`, which the satellite
+ * answers with its whole history. The satellite then executes the `RemoteCommand`s of that session only, and replies in `SendReport`.
  * `cluster/remote-nodes` describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not
  * started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
  */
@@ -459,7 +459,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: 'd11ce60f4e60c5b138aae50c4dc38bef1336c800cf166b5dde57f3de96ec09a0',
+  hash: '84ff6a3174315290d6a16b8e063ca8c6b88e9e74c75472bbe2f3122eae4e90e7',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

@@ -25,7 +25,7 @@ import { infinity } from '../policy/scores.ts'
 import { type Work_, topOf, unknown_ } from '../policy/state.ts'
 
 /**
- * Restricts a transition while satellites are in their grace period.
+ * Restricts a transition while satellites are in their grace period, the time that they have to reconnect before they are fenced.
  *
  * The scheduler sees these satellites as online and in their last known state, as it does before a loss is detected. They may have
  * begun actions since then. The transition therefore acts only on resources that cannot run on them, and that no constraint links to a

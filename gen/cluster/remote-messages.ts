@@ -56,8 +56,8 @@ export type Enquire = Rec & {
 }
 
 /**
- * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
- * text. (spec/cluster/remote-messages.mu:40)
+ * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, which the runtime
+ * encrypts so that traces reveal no secrets. (spec/cluster/remote-messages.mu:40)
  */
 export type Direct = Rec & {
   readonly kind: 'Direct'

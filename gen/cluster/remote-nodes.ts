@@ -107,8 +107,8 @@ import {
  * A normal run:
  *
  * 1. On a new ring, the members exchange `OverdueSatellites`. The controller then lists the CIB's satellites in `SatellitesExpected`.
- * 2. Each parent multicasts its connections (`ConnectionChanges`), which starts their sessions, and sends `RequestState` to those
- * satellites.
+ * 2. Each parent (a member to which satellites are attached) multicasts its connections (`ConnectionChanges`), which starts their
+ * sessions, and sends `RequestState` to those satellites.
  * 3. A satellite answers with its whole state (`SendReport`), which its parent multicasts (`RelayedReport`).
  * 4. Every member stores that the satellite is back, and multicasts `StoredAck`. After the last of these, the controller may `Proceed`.
  * 5. The parent sends the satellite its actions (`RemoteCommand`), and relays the results.
@@ -242,7 +242,7 @@ export interface RemoteNodesState {
    */
   readonly capable: SortedSet<NodeId>
   /**
-   * Satellites whose grace period has ended; `None` until this node has been in a ring that could have reached them.
+   * Satellites whose grace period has ended; `None` until this partition may fence, a satellite reports, or a member supplies a set.
    */
   readonly overdue: SortedSet<NodeId> | null
   /**
@@ -250,7 +250,7 @@ export interface RemoteNodesState {
    */
   readonly agreed: SortedSet<NodeId> | null
   /**
-   * Satellites that have settled under the current configuration, and so run no resource that it bans from them. They cannot have
+   * Satellites that have been probed under the current configuration, and have stopped every resource that it bans. They cannot have
    * received an action of a later configuration, because all members store a configuration before such actions are sent.
    */
   readonly vetted: SortedSet<NodeId>
@@ -618,7 +618,7 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:194 */
+/** spec/cluster/remote-nodes.mu:193 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
   state.linked = x.wrote(74, union(state.linked, setOf<NodeId>([satellite])))
@@ -627,7 +627,7 @@ function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:200 */
+/** spec/cluster/remote-nodes.mu:199 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
   state.linked = x.wrote(77, without(state.linked, setOf<NodeId>([satellite])))
@@ -638,7 +638,7 @@ function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:216 */
+/** spec/cluster/remote-nodes.mu:215 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
@@ -649,7 +649,7 @@ function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Rend
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:235 */
+/** spec/cluster/remote-nodes.mu:234 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -703,7 +703,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:347 */
+/** spec/cluster/remote-nodes.mu:346 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
   if (!x.asked(95, has(state.listed, node))) return x.refuse(95) // the node is not a satellite
@@ -712,32 +712,32 @@ function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void 
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:354 */
+/** spec/cluster/remote-nodes.mu:353 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(97, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:365 */
+/** spec/cluster/remote-nodes.mu:364 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(98, self === min(state.peers, '366:18'))) return x.refuse(98)
+  if (!x.asked(98, self === min(state.peers, '365:18'))) return x.refuse(98)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:370 */
+/** spec/cluster/remote-nodes.mu:369 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(99, self === min(state.peers, '371:18'))) return x.refuse(99)
+  if (!x.asked(99, self === min(state.peers, '370:18'))) return x.refuse(99)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:378 */
+/** spec/cluster/remote-nodes.mu:377 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
   state.notices = x.wrote(100, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
@@ -745,16 +745,16 @@ function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:383)
+ * (spec/cluster/remote-nodes.mu:382)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '386:29').reported && !spared)) {
+  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '385:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '391:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '390:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
   if (!x.asked(102, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(102) // the session continues
@@ -764,7 +764,7 @@ function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:402 */
+/** spec/cluster/remote-nodes.mu:401 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -786,7 +786,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:208) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:207) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
@@ -802,16 +802,16 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:263)
+ * (`opened`). (spec/cluster/remote-nodes.mu:262)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '265:10').parent === parent)) {
+    if (x.asked(9, valueAt(state.liaisons, s, '264:10').parent === parent)) {
       endSession(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '267:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '266:15'))
   for (const s2 of opened.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -831,17 +831,17 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:279) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:278) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '280:10').reported)) return // the satellite had not reported
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '279:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:285)
+ * (spec/cluster/remote-nodes.mu:284)
  */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
@@ -850,16 +850,16 @@ function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:292) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:291) */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '294:33').reported)) {
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '293:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '295:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '294:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -868,7 +868,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '302:33'))
+          x.arm(patience, delay(state.grace, '301:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -876,13 +876,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(28, valueAt(state.liaisons, satellite, '305:36').reported)) {
+      if (x.asked(28, valueAt(state.liaisons, satellite, '304:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '310:28').reported)) {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '309:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -896,7 +896,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
- * disk. (spec/cluster/remote-nodes.mu:317)
+ * disk. (spec/cluster/remote-nodes.mu:316)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -910,7 +910,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:328)
+ * outstanding. (spec/cluster/remote-nodes.mu:327)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -924,7 +924,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '335:7'))
+    x.arm(patience, delay(state.grace, '334:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -944,7 +944,7 @@ function review(x: RemoteNodesWork): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:358)
+ * once. (spec/cluster/remote-nodes.mu:357)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -954,16 +954,16 @@ function skipGrace(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:223) */
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:222) */
 function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:231 */
+/** spec/cluster/remote-nodes.mu:230 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '231:80').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '230:80').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -978,47 +978,47 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'assign', file, line: 147, column: 5, text: 'capable := {}', field: 'capable' },
   /* 3 */ { kind: 'assign', file, line: 148, column: 5, text: 'agreed := None', field: 'agreed' },
   /* 4 */ { kind: 'assign', file, line: 149, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 209, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 6 */ { kind: 'assign', file, line: 211, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 212, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 213, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 265, column: 10, text: 'remoteSessions[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 267, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 269, column: 10, text: 's in keys(remoteSessions)' },
-  /* 12 */ { kind: 'assign', file, line: 270, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 272, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 14 */ { kind: 'assign', file, line: 273, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 274, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 280, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 17 */ { kind: 'assign', file, line: 281, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 287, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 288, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 294, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 295, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 296, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 297, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 298, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 300, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 300, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 302, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 305, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 310, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 318, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 319, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 320, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 321, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 330, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 331, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 332, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 333, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 334, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 339, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 341, column: 8, text: 'excusable and not resumePending' },
-  /* 41 */ { kind: 'if', file, line: 342, column: 8, text: 'resumePending and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 343, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 344, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 360, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 45 */ { kind: 'assign', file, line: 361, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 5 */ { kind: 'when', file, line: 208, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 6 */ { kind: 'assign', file, line: 210, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 211, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 212, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 264, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 266, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 268, column: 10, text: 's in keys(remoteSessions)' },
+  /* 12 */ { kind: 'assign', file, line: 269, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 271, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 14 */ { kind: 'assign', file, line: 272, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 273, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 279, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 17 */ { kind: 'assign', file, line: 280, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 286, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 287, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 293, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 294, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 295, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 296, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 297, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 299, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 299, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 301, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 304, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 309, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 317, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 318, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 319, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 320, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 329, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 330, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 331, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 332, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 333, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 338, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 340, column: 8, text: 'excusable and not resumePending' },
+  /* 41 */ { kind: 'if', file, line: 341, column: 8, text: 'resumePending and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 342, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 343, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 359, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 45 */ { kind: 'assign', file, line: 360, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
   /* 46 */ { kind: 'when', file, line: 126, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
   /* 47 */ { kind: 'assign', file, line: 127, column: 5, text: 'defined := s.current.defined', field: 'defined' },
   /* 48 */ { kind: 'assign', file, line: 130, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
@@ -1039,46 +1039,46 @@ const sites: readonly Site[] = [
   /* 63 */ { kind: 'assign', file, line: 170, column: 7, text: 'become Tracking', field: 'phase' },
   /* 64 */ { kind: 'assign', file, line: 171, column: 7, text: 'overdue := agreed', field: 'overdue' },
   /* 65 */ { kind: 'assign', file, line: 172, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 66 */ { kind: 'if', file, line: 176, column: 10, text: 'capable != peers' },
-  /* 67 */ { kind: 'assign', file, line: 179, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 68 */ { kind: 'assign', file, line: 180, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 69 */ { kind: 'assign', file, line: 181, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 70 */ { kind: 'if', file, line: 182, column: 8, text: 'acts or overdue != None' },
-  /* 71 */ { kind: 'assign', file, line: 182, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 72 */ { kind: 'assign', file, line: 187, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 73 */ { kind: 'assign', file, line: 188, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 74 */ { kind: 'assign', file, line: 195, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 75 */ { kind: 'when', file, line: 196, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 76 */ { kind: 'assign', file, line: 197, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 77 */ { kind: 'assign', file, line: 201, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 78 */ { kind: 'when', file, line: 202, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 79 */ { kind: 'assign', file, line: 203, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 80 */ { kind: 'assign', file, line: 204, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 81 */ { kind: 'when', file, line: 217, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 82 */ { kind: 'where', file, line: 237, column: 53, text: 'ring == current' },
-  /* 83 */ { kind: 'where', file, line: 238, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 84 */ { kind: 'where', file, line: 242, column: 29, text: 'ring == current' },
-  /* 85 */ { kind: 'assign', file, line: 243, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 86 */ { kind: 'assign', file, line: 244, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 87 */ { kind: 'if', file, line: 245, column: 12, text: 'silent == {}' },
-  /* 88 */ { kind: 'assign', file, line: 245, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 89 */ { kind: 'where', file, line: 247, column: 43, text: 'ring == current and resumePending' },
-  /* 90 */ { kind: 'assign', file, line: 248, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 91 */ { kind: 'assign', file, line: 249, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 92 */ { kind: 'where', file, line: 251, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 93 */ { kind: 'assign', file, line: 253, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 94 */ { kind: 'assign', file, line: 254, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 95 */ { kind: 'when', file, line: 348, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 96 */ { kind: 'assign', file, line: 349, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 97 */ { kind: 'assign', file, line: 354, column: 36, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 98 */ { kind: 'when', file, line: 366, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 99 */ { kind: 'when', file, line: 371, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 100 */ { kind: 'assign', file, line: 379, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 101 */ { kind: 'if', file, line: 386, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 102 */ { kind: 'when', file, line: 394, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 103 */ { kind: 'assign', file, line: 395, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 104 */ { kind: 'assign', file, line: 396, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 105 */ { kind: 'assign', file, line: 397, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 66 */ { kind: 'if', file, line: 175, column: 10, text: 'capable != peers' },
+  /* 67 */ { kind: 'assign', file, line: 178, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 68 */ { kind: 'assign', file, line: 179, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 69 */ { kind: 'assign', file, line: 180, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 70 */ { kind: 'if', file, line: 181, column: 8, text: 'acts or overdue != None' },
+  /* 71 */ { kind: 'assign', file, line: 181, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 72 */ { kind: 'assign', file, line: 186, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 73 */ { kind: 'assign', file, line: 187, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 74 */ { kind: 'assign', file, line: 194, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 75 */ { kind: 'when', file, line: 195, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 76 */ { kind: 'assign', file, line: 196, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 77 */ { kind: 'assign', file, line: 200, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 78 */ { kind: 'when', file, line: 201, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 79 */ { kind: 'assign', file, line: 202, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 80 */ { kind: 'assign', file, line: 203, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 81 */ { kind: 'when', file, line: 216, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 82 */ { kind: 'where', file, line: 236, column: 53, text: 'ring == current' },
+  /* 83 */ { kind: 'where', file, line: 237, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 84 */ { kind: 'where', file, line: 241, column: 29, text: 'ring == current' },
+  /* 85 */ { kind: 'assign', file, line: 242, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 86 */ { kind: 'assign', file, line: 243, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 87 */ { kind: 'if', file, line: 244, column: 12, text: 'silent == {}' },
+  /* 88 */ { kind: 'assign', file, line: 244, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 89 */ { kind: 'where', file, line: 246, column: 43, text: 'ring == current and resumePending' },
+  /* 90 */ { kind: 'assign', file, line: 247, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 91 */ { kind: 'assign', file, line: 248, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 92 */ { kind: 'where', file, line: 250, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 93 */ { kind: 'assign', file, line: 252, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 94 */ { kind: 'assign', file, line: 253, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 95 */ { kind: 'when', file, line: 347, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 96 */ { kind: 'assign', file, line: 348, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 97 */ { kind: 'assign', file, line: 353, column: 36, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 98 */ { kind: 'when', file, line: 365, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 99 */ { kind: 'when', file, line: 370, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 100 */ { kind: 'assign', file, line: 378, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 101 */ { kind: 'if', file, line: 385, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 102 */ { kind: 'when', file, line: 393, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 103 */ { kind: 'assign', file, line: 394, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 104 */ { kind: 'assign', file, line: 395, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 105 */ { kind: 'assign', file, line: 396, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '25ea2b9631a5c6417168dd7c9f681245d7f1b8f4b44f493074fff74dccfe5d7b',
+  hash: 'ba379adb03e8129af4c990d7386d73b619ba871cc2d02a674dde542d43d84d10',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

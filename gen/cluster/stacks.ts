@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'cb097c7529f4f9880128af83c53fe25f77afd418241ec91046131978dae0221d',
+  hash: 'db7a0a1922204bcd89b4bc1877220b63d15367db52410c6249334eb1cf7a7023',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -238,8 +238,8 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 }
 
 /**
- * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A
- * probe may find such a resource active on a node whose daemon has restarted.
+ * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
+ * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
  * (spec/cluster/ticket-loss.mu:140)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {

@@ -350,7 +350,7 @@ function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
 }
 
 /**
- * This heartbeat precedes the controllers' reports, which invalidate the deadlines of earlier rings.
+ * Announces the deadline on the new ring before the controllers' reports, on which `WatchdogWitness` drops those of earlier rings.
  * (spec/cluster/watchdog.mu:116)
  */
 function onSyncDone(x: WatchdogWork): void {
@@ -575,7 +575,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: '7c8bffe35647a7ce8de17df4155a86bd1644259d3197e1afb8fb89778b6e36d5',
+  hash: '166c4815bdccc94cd3c9ea8cf3137484cec27a0a9fa02cdc32101963530517ef',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -879,7 +879,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: 'd509c5782c386e568ad4b820962d0f72650a35381d876c9341b476dd8ad313a3',
+  hash: '5a9f4ae0601977cc762910c0d26673826531038f0b0ee6fa6e0b22217650e988',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

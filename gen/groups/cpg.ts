@@ -387,7 +387,7 @@ const Membership$Joining$Joined = setOf<Membership>(['Joining', 'Joined'])
 const Membership$Joined$Leaving = setOf<Membership>(['Joined', 'Leaving'])
 const Membership$Leaving$Closed = setOf<Membership>(['Leaving', 'Closed'])
 
-/** The largest message that a client hands in: libcpg's buffer is of 1 MiB, of which 1 KiB is for heads. */
+/** The largest message that a client hands in: libcpg's buffer holds 1 MiB, of which 1 KiB is for headers. */
 export const largest: number = 1047552
 
 /** No message that comes in fragments is larger; a longer one is dropped. */
@@ -662,7 +662,7 @@ function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void
 }
 
 /**
- * Multicasts the nodes that this node lost, for the others' logs, and then its own processes.
+ * Multicasts the nodes that this node lost, for the others' logs, and then its own processes. The service id of CPG is 2.
  * (spec/groups/cpg.mu:321)
  */
 function onTurn(x: CpgWork, { service }: Turn): void {
@@ -835,7 +835,7 @@ function deliver(
 }
 
 /**
- * Reassembles a message. A client that joined after the first fragment does not receive it.
+ * Reassembles a message, except for clients that joined after its first fragment. `GroupFragment` is a decoded `GroupFragmentOf`.
  * (spec/groups/cpg.mu:283)
  */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {

@@ -61,7 +61,7 @@ import {
 import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape } from '../totem/types.ts'
 
 /**
- * The invariants of virtual synchrony, as monitors.
+ * Numbers and monitors the invariants of virtual synchrony. `groups/view-filter` defines *dirty*, *company*, *part* and *lineage*.
  *
  * - VS1: all processes that continue into a view come from one view, through the same rings (`oneOrigin`).
  * - VS2: a view id names one view, and a process installs views in rising order (`oneView`, `rises`).
@@ -70,10 +70,10 @@ import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape 
  * - VS4: only a clean process joins, and an evicted one restarts first (`joinedClean`, `evictedForGood`; in models `itself`,
  * `staysOut`).
  * - VS5: views are installed only with quorum, and each continues the latest one (`primary`, `overlaps`, `advances`, `fromTheLast`).
- * - VS6: messages flow only while a view is open, and none is lost silently (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models
- * `nothingLost`).
+ * - VS6: messages flow only while a view is open (installed, with no ring change, block or eviction since), and none is lost silently
+ * (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`).
  * - VS7, VS8: a process sees all membership events in one order, even if quorum is reported separately (`oneView`, `inOrder`).
- * - VS9: if one node considers another foreign, the reverse holds too (`symmetric`).
+ * - VS9: if one node considers another foreign (dirty, and in another part), the reverse holds too (`symmetric`).
  */
 
 const file = 'spec/groups/properties.mu'
@@ -132,7 +132,7 @@ export function isLater(a: ViewId, b: ViewId): boolean {
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/groups/properties.mu:200 */
+/** spec/groups/properties.mu:201 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
@@ -150,6 +150,7 @@ export interface SynchronyState {
   readonly dirty: SortedMap<Member, ViewId>
   readonly evicted: SortedMap<Member, ViewId>
   readonly received: SortedMap<NodeId, List<Message>>
+  /** The messages that were received in the old view, for each change from one view to another. */
   readonly closed: SortedMap<Step, List<Message>>
   readonly armed: SortedSet<Named>
 }
@@ -211,7 +212,7 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:46 */
+/** spec/groups/properties.mu:47 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
   state.along = x.wrote(
@@ -224,7 +225,7 @@ function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): vo
   )
 }
 
-/** spec/groups/properties.mu:50 */
+/** spec/groups/properties.mu:51 */
 function onPublished(x: SynchronyWork, { event }: Published, node: NodeId): void {
   const { state } = x
   if (event.kind === 'Nodes') {
@@ -242,7 +243,7 @@ function onPublished(x: SynchronyWork, { event }: Published, node: NodeId): void
     const { view: winner } = event
     state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
     if (x.asked(29, has(keysOf(state.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '61:51').members, node, '61:51') })
+      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '62:51').members, node, '62:51') })
       state.evicted = x.wrote(30, put(state.evicted, key, winner.id))
     }
   } else {
@@ -251,7 +252,7 @@ function onPublished(x: SynchronyWork, { event }: Published, node: NodeId): void
   }
 }
 
-/** spec/groups/properties.mu:114 */
+/** spec/groups/properties.mu:115 */
 function onCast(x: SynchronyWork, { message }: Cast, node: NodeId): void {
   const { state } = x
   if (message.kind === 'App') {
@@ -261,7 +262,7 @@ function onCast(x: SynchronyWork, { message }: Cast, node: NodeId): void {
   }
 }
 
-/** spec/groups/properties.mu:124 */
+/** spec/groups/properties.mu:125 */
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Received, node: NodeId): void {
   const { state } = x
   x.assert(32, 'receivesWhenOpen', has(state.open, node))
@@ -276,21 +277,21 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Receiv
   )
 }
 
-/** spec/groups/properties.mu:135 */
+/** spec/groups/properties.mu:136 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(35, without(state.quorate, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/groups/properties.mu:139 */
+/** spec/groups/properties.mu:140 */
 function onRestarted(x: SynchronyWork, node: NodeId): void {
   forget(x, node)
 }
 
 /**
  * A process that rejoins has the state of that view, and only itself as company.
- * (spec/groups/properties.mu:141)
+ * (spec/groups/properties.mu:142)
  */
 function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): void {
   const { state } = x
@@ -312,7 +313,7 @@ function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): vo
   state.received = x.wrote(38, put(state.received, node, List.of<Message>()))
 }
 
-/** spec/groups/properties.mu:68 */
+/** spec/groups/properties.mu:69 */
 function install(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(0, 'oneView', same(get(state.views, view.id) ?? view, view))
@@ -324,7 +325,7 @@ function install(x: SynchronyWork, node: NodeId, view: View): void {
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '77:55') })),
+        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '78:55') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
@@ -343,7 +344,7 @@ function install(x: SynchronyWork, node: NodeId, view: View): void {
   if (x.asked(6, !has(view.joined, node))) {
     checkContinuation(x, node, view)
   }
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '90:46') })
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '91:46') })
   state.dirty = x.wrote(7, put(state.dirty, me, get(state.dirty, me) ?? view.id))
   state.last = x.wrote(8, put(state.last, node, view))
   state.along = x.wrote(9, put(state.along, node, keysOf(view.members)))
@@ -351,14 +352,14 @@ function install(x: SynchronyWork, node: NodeId, view: View): void {
   state.open = x.wrote(11, union(state.open, setOf<NodeId>([node])))
 }
 
-/** spec/groups/properties.mu:98 */
+/** spec/groups/properties.mu:99 */
 function checkContinuation(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(12, 'comesFromOne', has(keysOf(state.last), node))
   if (!x.asked(13, has(keysOf(state.last), node))) return // the node has no previous view
-  const old = valueAt(state.last, node, '101:15').id
+  const old = valueAt(state.last, node, '102:15').id
   x.assert(14, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(state.along, node, '105:43') })
+  const origin = Origin$({ view: old, along: valueAt(state.along, node, '106:43') })
   x.assert(15, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
   const key = view.id
   state.origins = x.wrote(16, put(state.origins, key, origin))
@@ -366,12 +367,12 @@ function checkContinuation(x: SynchronyWork, node: NodeId, view: View): void {
   x.assert(
     17,
     'sameMessages',
-    same(get(state.closed, step) ?? valueAt(state.received, node, '110:47'), valueAt(state.received, node, '110:65')),
+    same(get(state.closed, step) ?? valueAt(state.received, node, '111:47'), valueAt(state.received, node, '111:65')),
   )
-  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '111:21')))
+  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '112:21')))
 }
 
-/** spec/groups/properties.mu:147 */
+/** spec/groups/properties.mu:148 */
 function forget(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.open = x.wrote(19, without(state.open, setOf<NodeId>([node])))
@@ -387,45 +388,45 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 70, column: 21, text: 'get(views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assign', file, line: 71, column: 5, text: 'views[view.id] := view', field: 'views' },
-  /* 2 */ { kind: 'assert', file, line: 73, column: 21, text: 'node in quorate' },
-  /* 3 */ { kind: 'assert', file, line: 76, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 82, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 5 */ { kind: 'assert', file, line: 88, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 6 */ { kind: 'if', file, line: 89, column: 8, text: 'node not in view.joined' },
-  /* 7 */ { kind: 'assign', file, line: 91, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
-  /* 8 */ { kind: 'assign', file, line: 92, column: 5, text: 'last[node] := view', field: 'last' },
-  /* 9 */ { kind: 'assign', file, line: 93, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
-  /* 10 */ { kind: 'assign', file, line: 94, column: 5, text: 'received[node] := []', field: 'received' },
-  /* 11 */ { kind: 'assign', file, line: 95, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 12 */ { kind: 'assert', file, line: 99, column: 26, text: 'node in keys(last)' },
-  /* 13 */ { kind: 'when', file, line: 100, column: 10, text: 'node in keys(last)', reason: 'the node has no previous view' },
-  /* 14 */ { kind: 'assert', file, line: 103, column: 19, text: 'isLater(view.id, old)' },
-  /* 15 */ { kind: 'assert', file, line: 106, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
-  /* 16 */ { kind: 'assign', file, line: 107, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
-  /* 17 */ { kind: 'assert', file, line: 110, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
-  /* 18 */ { kind: 'assign', file, line: 111, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
-  /* 19 */ { kind: 'assign', file, line: 148, column: 5, text: 'open := open - { node }', field: 'open' },
-  /* 20 */ { kind: 'assign', file, line: 149, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 150, column: 5, text: 'along := along - { node }', field: 'along' },
-  /* 22 */ { kind: 'assign', file, line: 151, column: 5, text: 'received := received - { node }', field: 'received' },
-  /* 23 */ { kind: 'assign', file, line: 47, column: 5, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
-  /* 24 */ { kind: 'assign', file, line: 53, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 25 */ { kind: 'assign', file, line: 54, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 26 */ { kind: 'assign', file, line: 56, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 27 */ { kind: 'assign', file, line: 57, column: 20, text: 'open := open - { node }', field: 'open' },
-  /* 28 */ { kind: 'assign', file, line: 59, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 29 */ { kind: 'if', file, line: 60, column: 12, text: 'node in keys(last)' },
-  /* 30 */ { kind: 'assign', file, line: 61, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
-  /* 31 */ { kind: 'assert', file, line: 118, column: 30, text: 'node in open' },
-  /* 32 */ { kind: 'assert', file, line: 126, column: 30, text: 'node in open' },
-  /* 33 */ { kind: 'assert', file, line: 128, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
-  /* 34 */ { kind: 'assign', file, line: 132, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
-  /* 35 */ { kind: 'assign', file, line: 136, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 36 */ { kind: 'assign', file, line: 142, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
-  /* 37 */ { kind: 'assign', file, line: 143, column: 5, text: 'along[node] := { node }', field: 'along' },
-  /* 38 */ { kind: 'assign', file, line: 144, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 0 */ { kind: 'assert', file, line: 71, column: 21, text: 'get(views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assign', file, line: 72, column: 5, text: 'views[view.id] := view', field: 'views' },
+  /* 2 */ { kind: 'assert', file, line: 74, column: 21, text: 'node in quorate' },
+  /* 3 */ { kind: 'assert', file, line: 77, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 83, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 5 */ { kind: 'assert', file, line: 89, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 6 */ { kind: 'if', file, line: 90, column: 8, text: 'node not in view.joined' },
+  /* 7 */ { kind: 'assign', file, line: 92, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
+  /* 8 */ { kind: 'assign', file, line: 93, column: 5, text: 'last[node] := view', field: 'last' },
+  /* 9 */ { kind: 'assign', file, line: 94, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
+  /* 10 */ { kind: 'assign', file, line: 95, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 11 */ { kind: 'assign', file, line: 96, column: 5, text: 'open := open + { node }', field: 'open' },
+  /* 12 */ { kind: 'assert', file, line: 100, column: 26, text: 'node in keys(last)' },
+  /* 13 */ { kind: 'when', file, line: 101, column: 10, text: 'node in keys(last)', reason: 'the node has no previous view' },
+  /* 14 */ { kind: 'assert', file, line: 104, column: 19, text: 'isLater(view.id, old)' },
+  /* 15 */ { kind: 'assert', file, line: 107, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
+  /* 16 */ { kind: 'assign', file, line: 108, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
+  /* 17 */ { kind: 'assert', file, line: 111, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
+  /* 18 */ { kind: 'assign', file, line: 112, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
+  /* 19 */ { kind: 'assign', file, line: 149, column: 5, text: 'open := open - { node }', field: 'open' },
+  /* 20 */ { kind: 'assign', file, line: 150, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 151, column: 5, text: 'along := along - { node }', field: 'along' },
+  /* 22 */ { kind: 'assign', file, line: 152, column: 5, text: 'received := received - { node }', field: 'received' },
+  /* 23 */ { kind: 'assign', file, line: 48, column: 5, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
+  /* 24 */ { kind: 'assign', file, line: 54, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 25 */ { kind: 'assign', file, line: 55, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 26 */ { kind: 'assign', file, line: 57, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 27 */ { kind: 'assign', file, line: 58, column: 20, text: 'open := open - { node }', field: 'open' },
+  /* 28 */ { kind: 'assign', file, line: 60, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 29 */ { kind: 'if', file, line: 61, column: 12, text: 'node in keys(last)' },
+  /* 30 */ { kind: 'assign', file, line: 62, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
+  /* 31 */ { kind: 'assert', file, line: 119, column: 30, text: 'node in open' },
+  /* 32 */ { kind: 'assert', file, line: 127, column: 30, text: 'node in open' },
+  /* 33 */ { kind: 'assert', file, line: 129, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
+  /* 34 */ { kind: 'assign', file, line: 133, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
+  /* 35 */ { kind: 'assign', file, line: 137, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 36 */ { kind: 'assign', file, line: 143, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
+  /* 37 */ { kind: 'assign', file, line: 144, column: 5, text: 'along[node] := { node }', field: 'along' },
+  /* 38 */ { kind: 'assign', file, line: 145, column: 5, text: 'received[node] := []', field: 'received' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
@@ -539,7 +540,7 @@ function reactOfLineages(name: string): Reaction<LineagesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:164 */
+/** spec/groups/properties.mu:165 */
 function onPublishedOfLineages(x: LineagesWork, { position, event }: Published, node: NodeId): void {
   const { state } = x
   matched: {
@@ -580,14 +581,14 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 167, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 1 */ { kind: 'assert', file, line: 172, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 2 */ { kind: 'assign', file, line: 173, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 3 */ { kind: 'assign', file, line: 174, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 175, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 5 */ { kind: 'assign', file, line: 176, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 6 */ { kind: 'where', file, line: 178, column: 26, text: 'installedIn != Some(position.at)' },
-  /* 7 */ { kind: 'assign', file, line: 178, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'assert', file, line: 168, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 1 */ { kind: 'assert', file, line: 173, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 2 */ { kind: 'assign', file, line: 174, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 3 */ { kind: 'assign', file, line: 175, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 176, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 5 */ { kind: 'assign', file, line: 177, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 6 */ { kind: 'where', file, line: 179, column: 26, text: 'installedIn != Some(position.at)' },
+  /* 7 */ { kind: 'assign', file, line: 179, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -603,8 +604,8 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 }
 
 /**
- * VS5: one lineage continues at a time, always from its latest view. This holds only in models where no node lags behind.
- * (spec/groups/properties.mu:156)
+ * VS5: one lineage continues at a time, always from its latest view. This holds only in models whose exchanges always complete.
+ * (spec/groups/properties.mu:157)
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
@@ -662,7 +663,7 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:189 */
+/** spec/groups/properties.mu:190 */
 function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -674,7 +675,7 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, nod
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '193:58')
+              ? position.position === int(it.position + 1, '194:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
@@ -688,8 +689,8 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 190, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 196, column: 5, text: 'last[node] := position', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 191, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 197, column: 5, text: 'last[node] := position', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
@@ -703,7 +704,7 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
 
 /**
  * VS7, VS8: a process receives all membership events in one order, from every source.
- * (spec/groups/properties.mu:185)
+ * (spec/groups/properties.mu:186)
  */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
@@ -764,7 +765,7 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:208 */
+/** spec/groups/properties.mu:209 */
 function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(state.stamp, at2))) {
@@ -788,11 +789,11 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 209, column: 8, text: 'stamp != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 209, column: 28, text: 'judged := {}', field: 'judged' },
-  /* 2 */ { kind: 'assign', file, line: 210, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
-  /* 3 */ { kind: 'assign', file, line: 211, column: 5, text: 'judged[node] := foreign', field: 'judged' },
-  /* 4 */ { kind: 'assert', file, line: 212, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 210, column: 8, text: 'stamp != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 210, column: 28, text: 'judged := {}', field: 'judged' },
+  /* 2 */ { kind: 'assign', file, line: 211, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
+  /* 3 */ { kind: 'assign', file, line: 212, column: 5, text: 'judged[node] := foreign', field: 'judged' },
+  /* 4 */ { kind: 'assert', file, line: 213, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
@@ -809,7 +810,7 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:203) */
+/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:204) */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
@@ -869,7 +870,7 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:221 */
+/** spec/groups/properties.mu:222 */
 function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(
@@ -878,21 +879,21 @@ function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): 
   )
 }
 
-/** spec/groups/properties.mu:222 */
+/** spec/groups/properties.mu:223 */
 function onReceivedOfOutstanding(x: OutstandingWork, { from: from2, body: body2 }: Received, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, from2 === node)) return x.refuse(1)
   x.assert(2, 'inTurn', first(get(state.outstanding, node) ?? List.of<string>()) === body2)
-  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '225:31'), 1)))
+  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '226:31'), 1)))
 }
 
-/** spec/groups/properties.mu:227 */
+/** spec/groups/properties.mu:228 */
 function onDropped(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(4, dropKeys(state.outstanding, setOf<NodeId>([node])))
 }
 
-/** spec/groups/properties.mu:228 */
+/** spec/groups/properties.mu:229 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(5, dropKeys(state.outstanding, setOf<NodeId>([node])))
@@ -905,12 +906,12 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 221, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
-  /* 1 */ { kind: 'when', file, line: 223, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 224, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 225, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 227, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
-  /* 5 */ { kind: 'assign', file, line: 228, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 222, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
+  /* 1 */ { kind: 'when', file, line: 224, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 225, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 226, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 228, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 5 */ { kind: 'assign', file, line: 229, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
@@ -928,7 +929,7 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
 
 /**
  * VS6: each message that a process sends is delivered, still pending, or reported as dropped.
- * (spec/groups/properties.mu:217)
+ * (spec/groups/properties.mu:218)
  */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',

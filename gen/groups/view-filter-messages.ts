@@ -16,35 +16,38 @@ import {
   ViewShape,
 } from '../totem/types.ts'
 
-/** The types and signals of `ViewFilter`. The messages that filters exchange are declared in `totem/types`. */
+/**
+ * The types and signals of `ViewFilter`. The messages that filters exchange are declared in `totem/types`.
+ * `groups/view-filter` describes the *exchange* of reports, and defines *dirty* (having state), *part* and *lineage*.
+ */
 
-/** Why no view is installed. (spec/groups/view-filter-messages.mu:6) */
+/** Why no view is installed. (spec/groups/view-filter-messages.mu:7) */
 export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody'
 
-/** spec/groups/view-filter-messages.mu:17 */
+/** spec/groups/view-filter-messages.mu:18 */
 export type Outcome =
   | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
   | Rec & { readonly kind: 'Goes'; readonly view: View }
 
-/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:20) */
+/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:21) */
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 
 /**
  * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
- * (spec/groups/view-filter-messages.mu:29)
+ * (spec/groups/view-filter-messages.mu:30)
  */
 export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage }
 
-/** spec/groups/view-filter-messages.mu:30 */
+/** spec/groups/view-filter-messages.mu:31 */
 export type Heard = Rec & { readonly kind: 'Heard'; readonly message: GroupMessage; readonly from: NodeId }
 
 /**
  * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
- * (spec/groups/view-filter-messages.mu:32)
+ * (spec/groups/view-filter-messages.mu:33)
  */
 export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/view-filter-messages.mu:33 */
+/** spec/groups/view-filter-messages.mu:34 */
 export type RingInstalled = Rec & {
   readonly kind: 'RingInstalled'
   readonly ring: Ring
@@ -53,38 +56,38 @@ export type RingInstalled = Rec & {
 
 /**
  * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
- * (spec/groups/view-filter-messages.mu:35)
+ * (spec/groups/view-filter-messages.mu:36)
  */
 export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
 
-/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:38) */
+/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:39) */
 export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string }
 
 /**
  * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
- * (spec/groups/view-filter-messages.mu:40)
+ * (spec/groups/view-filter-messages.mu:41)
  */
 export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup' }
 
-/** spec/groups/view-filter-messages.mu:41 */
+/** spec/groups/view-filter-messages.mu:42 */
 export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId }
 
-/** spec/groups/view-filter-messages.mu:42 */
+/** spec/groups/view-filter-messages.mu:43 */
 export type Restarted = Rec & { readonly kind: 'Restarted' }
 
 /**
  * To the service that represents the process: the process has left the group.
- * (spec/groups/view-filter-messages.mu:44)
+ * (spec/groups/view-filter-messages.mu:45)
  */
 export type Gone = Rec & { readonly kind: 'Gone' }
 
 /**
  * From the administrator or from fencing: the part that contains this node continues.
- * (spec/groups/view-filter-messages.mu:46)
+ * (spec/groups/view-filter-messages.mu:47)
  */
 export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId }
 
-/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:49) */
+/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:50) */
 export type Received = Rec & {
   readonly kind: 'Received'
   readonly view: ViewId
@@ -92,10 +95,10 @@ export type Received = Rec & {
   readonly from: NodeId
 }
 
-/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:51) */
+/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:52) */
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string> }
 
-/** A membership event for the process. (spec/groups/view-filter-messages.mu:54) */
+/** A membership event for the process. (spec/groups/view-filter-messages.mu:55) */
 export type Event =
   | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -103,22 +106,22 @@ export type Event =
   | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
   | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
 
-/** spec/groups/view-filter-messages.mu:60 */
+/** spec/groups/view-filter-messages.mu:61 */
 export type Position = Rec & { readonly at: Stamp; readonly position: number }
 
 /**
- * To the process: a membership event, numbered in one order across all sources.
- * (spec/groups/view-filter-messages.mu:62)
+ * To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
+ * (spec/groups/view-filter-messages.mu:63)
  */
 export type Published = Rec & { readonly kind: 'Published'; readonly position: Position; readonly event: Event }
 
 /**
  * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
- * (spec/groups/view-filter-messages.mu:64)
+ * (spec/groups/view-filter-messages.mu:65)
  */
 export type Judged = Rec & { readonly kind: 'Judged'; readonly at: Stamp; readonly foreign: SortedSet<NodeId> }
 
-/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:73) */
+/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:74) */
 export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
@@ -270,7 +273,7 @@ export const EarlyShape: RecordShape = {
 
 /**
  * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
- * (spec/groups/view-filter-messages.mu:67)
+ * (spec/groups/view-filter-messages.mu:68)
  */
 export function later(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq !== b.lineage.ring.seq

@@ -696,55 +696,55 @@ function receiveMessage(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: stri
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer }))
 }
 
-/** spec/groups/view-filter-decision.mu:8 */
+/** spec/groups/view-filter-decision.mu:9 */
 function active({ state }: ViewFilterReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Active').map(([n, r]) => n))
 }
 
-/** spec/groups/view-filter-decision.mu:10 */
+/** spec/groups/view-filter-decision.mu:11 */
 function clean({ state }: ViewFilterReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Clean').map(([n, r]) => n))
 }
 
 /**
  * The part of a node: the dirty nodes with the same view and the same company.
- * (spec/groups/view-filter-decision.mu:13)
+ * (spec/groups/view-filter-decision.mu:14)
  */
 function partOf(x: ViewFilterReading, one: NodeId): SortedSet<NodeId> {
   const { state } = x
   return only(
     active(x),
     n => same(
-      valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:14:33').view,
-      valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:14:52').view,
+      valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:15:33').view,
+      valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:15:52').view,
     ) &&
       same(
-        valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:14:74').company,
-        valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:14:96').company,
+        valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:15:74').company,
+        valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:15:96').company,
       ),
   )
 }
 
-/** The parts, each represented by its lowest node. (spec/groups/view-filter-decision.mu:17) */
+/** The parts, each represented by its lowest node. (spec/groups/view-filter-decision.mu:18) */
 function parts(x: ViewFilterReading): SortedSet<NodeId> {
-  return only(active(x), n => n === min(partOf(x, n), 'spec/groups/view-filter-decision.mu:17:60'))
+  return only(active(x), n => n === min(partOf(x, n), 'spec/groups/view-filter-decision.mu:18:60'))
 }
 
 /**
  * The dirty nodes outside this node's part. The set is empty unless this node is dirty.
- * (spec/groups/view-filter-decision.mu:20)
+ * (spec/groups/view-filter-decision.mu:21)
  */
 function foreign(x: ViewFilterReading): SortedSet<NodeId> {
   const { self } = x
   return has(active(x), self) ? only(active(x), n => !has(partOf(x, self), n)) : emptySet<NodeId>()
 }
 
-/** The latest view that this part installed or was about to install. (spec/groups/view-filter-decision.mu:23) */
+/** The latest view that this part installed or was about to install. (spec/groups/view-filter-decision.mu:24) */
 function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   const { state } = x
   let found: ViewId | null = idOf(x, part)
   for (const n of partOf(x, part).items) {
-    const m = valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:26:10').memory
+    const m = valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:27:10').memory
     matched: {
       if (m !== null) {
         if (m.included && isLaterThan(m.view, found)) {
@@ -760,14 +760,14 @@ function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   return found
 }
 
-/** spec/groups/view-filter-decision.mu:33 */
+/** spec/groups/view-filter-decision.mu:34 */
 function idOf({ state }: ViewFilterReading, one: NodeId): ViewId | null {
-  const v = valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:33:39').view
+  const v = valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:34:39').view
   if (v === null) return null
   return v.id
 }
 
-/** spec/groups/view-filter-decision.mu:38 */
+/** spec/groups/view-filter-decision.mu:39 */
 function isLaterThan(id: ViewId, known: ViewId | null): boolean {
   if (known === null) return true
   return later(id, known)
@@ -775,7 +775,7 @@ function isLaterThan(id: ViewId, known: ViewId | null): boolean {
 
 /**
  * Whether a member remembers a later view than this part's latest, so that the group continued without the part.
- * (spec/groups/view-filter-decision.mu:44)
+ * (spec/groups/view-filter-decision.mu:45)
  */
 function isBehind(x: ViewFilterReading, part: NodeId): boolean {
   const { state } = x
@@ -784,29 +784,32 @@ function isBehind(x: ViewFilterReading, part: NodeId): boolean {
   )
 }
 
-/** spec/groups/view-filter-decision.mu:51 */
+/**
+ * The parts that are not behind, and have a member whose every ring since its view was quorate.
+ * (spec/groups/view-filter-decision.mu:53)
+ */
 function steadyParts(x: ViewFilterReading): SortedSet<NodeId> {
   const { state } = x
   return only(
     parts(x),
     n => !isBehind(x, n) &&
-      partOf(x, n).items.some(m => valueAt(state.reports, m, 'spec/groups/view-filter-decision.mu:52:75').steady),
+      partOf(x, n).items.some(m => valueAt(state.reports, m, 'spec/groups/view-filter-decision.mu:54:75').steady),
   )
 }
 
-/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter-decision.mu:55) */
+/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter-decision.mu:57) */
 function winner(x: ViewFilterReading): NodeId | null {
   const { state } = x
   const n = state.named
-  if (n !== null) return has(active(x), n) ? min(partOf(x, n), 'spec/groups/view-filter-decision.mu:56:43') : null
+  if (n !== null) return has(active(x), n) ? min(partOf(x, n), 'spec/groups/view-filter-decision.mu:58:43') : null
   return size(parts(x)) === 1
     ? first(only(parts(x), n2 => !isBehind(x, n2)))
     : size(steadyParts(x)) === 1 ? first(steadyParts(x)) : null
 }
 
 /**
- * The absent members of the latest view that any member remembers. A node that is present without state has been reset.
- * (spec/groups/view-filter-decision.mu:64)
+ * The absent members of the latest view that any member remembers. Unless quorum is unique, they may still be running it.
+ * (spec/groups/view-filter-decision.mu:66)
  */
 function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
   let last2: Memory | null = null as Memory | null
@@ -831,7 +834,7 @@ function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
 
 /**
  * The next generation of a lineage: one above all that any member has installed or stored.
- * (spec/groups/view-filter-decision.mu:82)
+ * (spec/groups/view-filter-decision.mu:84)
  */
 function generation({ state }: ViewFilterReading, lineage: Stamp): number {
   let most: number = 0
@@ -861,10 +864,10 @@ function generation({ state }: ViewFilterReading, lineage: Stamp): number {
       }
     }
   }
-  return int(most + 1, 'spec/groups/view-filter-decision.mu:88:12')
+  return int(most + 1, 'spec/groups/view-filter-decision.mu:90:12')
 }
 
-/** spec/groups/view-filter-decision.mu:91 */
+/** spec/groups/view-filter-decision.mu:93 */
 function outcome(x: ViewFilterReading): Outcome {
   const { config, state } = x
   if (valuesOf(state.reports).items.some(r => !r.quorate)) {
@@ -886,11 +889,11 @@ function outcome(x: ViewFilterReading): Outcome {
 
 /**
  * The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
- * (spec/groups/view-filter-decision.mu:103)
+ * (spec/groups/view-filter-decision.mu:105)
  */
 function continueWith(x: ViewFilterReading, part: NodeId): Outcome {
   const { state } = x
-  const old = valueAt(state.reports, part, 'spec/groups/view-filter-decision.mu:103:48').view
+  const old = valueAt(state.reports, part, 'spec/groups/view-filter-decision.mu:105:48').view
   if (old === null) return Waits$({ kind: 'Waits', reason: 'Nobody' })
   return Goes$({
     kind: 'Goes',
@@ -898,17 +901,17 @@ function continueWith(x: ViewFilterReading, part: NodeId): Outcome {
   })
 }
 
-/** spec/groups/view-filter-decision.mu:108 */
+/** spec/groups/view-filter-decision.mu:110 */
 function whyNot(x: ViewFilterReading): Cause {
   const { self, state } = x
   return state.named !== null
     ? 'WasNotNamed'
-    : has(active(x), self) && isBehind(x, min(partOf(x, self), 'spec/groups/view-filter-decision.mu:110:43'))
+    : has(active(x), self) && isBehind(x, min(partOf(x, self), 'spec/groups/view-filter-decision.mu:112:43'))
         ? 'WasBehind'
         : 'WasNotSteady'
 }
 
-/** spec/groups/view-filter-decision.mu:113 */
+/** spec/groups/view-filter-decision.mu:115 */
 function viewOf(
   x: ViewFilterReading,
   lineage: Stamp,

@@ -13,7 +13,7 @@ import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } 
 export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
 
 /**
- * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are the element's own XML attributes.
+ * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are its XML attributes, `blocks` its meta_attributes.
  * (spec/policy/cib.mu:10)
  */
 export type Operation = Rec & {
@@ -105,7 +105,10 @@ export type Peer = Rec & {
   readonly histories: List<History>
 }
 
-/** A node with its attributes and status. (spec/policy/cib.mu:75) */
+/**
+ * A node with its attributes and status. `failures`, `promotions` and `health` are parsed copies of some of those attributes.
+ * (spec/policy/cib.mu:75)
+ */
 export type NodeEntry = Rec & {
   readonly name: string
   readonly permanent: List<Block>
@@ -162,9 +165,10 @@ export type Order = Rec & {
 }
 
 /**
- * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which
- * matter for the forward and the inverse ordering respectively. Otherwise the ordering applies only if the two members are
- * `neighbours`, at which the sets meet. (spec/policy/cib.mu:115)
+ * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which matter
+ * for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
+ * set takes part with its member nearest to the other set, and any other set with all its members.
+ * (spec/policy/cib.mu:115)
  */
 export type Among = Rec & {
   readonly order: Order

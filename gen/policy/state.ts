@@ -163,7 +163,7 @@ export type Resource = Rec & {
 
 /**
  * One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
- * (spec/policy/state.mu:192)
+ * (spec/policy/state.mu:193)
  */
 export type Replica = Rec & {
   readonly container: number
@@ -173,18 +173,18 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:194 */
+/** spec/policy/state.mu:195 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
 /**
  * The `requires` meta-attribute: the precondition for starting or promoting a resource.
- * (spec/policy/state.mu:196)
+ * (spec/policy/state.mu:197)
  */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
 /**
  * The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
- * completion. (spec/policy/state.mu:200)
+ * completion. (spec/policy/state.mu:201)
  */
 export type Task =
   | 'Monitor'
@@ -216,7 +216,7 @@ export type Task =
  * An operation key, which identifies an action of a resource or node. For a notification, `notifiedTask` is the notified task and
  * `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
  * `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
- * (spec/policy/state.mu:233)
+ * (spec/policy/state.mu:234)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -225,12 +225,12 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:236) */
+/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:237) */
 export type Event = Rec & { readonly host: number | null; readonly key: Key }
 
 /**
- * An action that may become part of the graph. It is required unless `optional` is set.
- * (spec/policy/state.mu:239)
+ * An action that may become part of the graph. It is required unless `optional` is set. `task` is that of `key`, or else `Cancel`.
+ * (spec/policy/state.mu:240)
  */
 export type Action = Rec & {
   readonly resource: number | null
@@ -255,7 +255,7 @@ export type Action = Rec & {
 /**
  * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
  * and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
- * (spec/policy/state.mu:268)
+ * (spec/policy/state.mu:269)
  */
 export type Bond =
   | 'After'
@@ -282,13 +282,13 @@ export type Bond =
 
 /**
  * An ordering relation between two actions, with its flags. A relation without flags is disabled.
- * (spec/policy/state.mu:313)
+ * (spec/policy/state.mu:314)
  */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
  * One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
- * (spec/policy/state.mu:316)
+ * (spec/policy/state.mu:317)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
@@ -296,11 +296,11 @@ export type End =
 
 /**
  * An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist.
- * (spec/policy/state.mu:318)
+ * (spec/policy/state.mu:319)
  */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:321) */
+/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:322) */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -312,7 +312,7 @@ export type Spot = Rec & {
 /**
  * A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
  * colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
- * (spec/policy/state.mu:325)
+ * (spec/policy/state.mu:326)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -328,14 +328,15 @@ export type Pull = Rec & {
 
 /**
  * The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
- * (spec/policy/state.mu:338)
+ * `variant` is that of the resource being assigned, which may be an ancestor of `resource`.
+ * (spec/policy/state.mu:340)
  */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:340) */
+/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:342) */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:343) */
+/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:345) */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -343,7 +344,7 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:346) */
+/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:348) */
 export type Shift =
   | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
   | Rec & {
@@ -356,7 +357,7 @@ export type Shift =
 
 /**
  * The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
- * (spec/policy/state.mu:351)
+ * (spec/policy/state.mu:353)
  */
 export type Work_ = Rec & {
   readonly cib: Cib
@@ -831,45 +832,46 @@ export const promoted: number = 4
 export const noIndices: List<number> = List.of<number>()
 
 /**
- * Whether a node is a full cluster node, in the corosync membership. A satellite (see unpack/nodes.mu) is a `ClusterMember` that
- * is not in it. (spec/policy/state.mu:59)
+ * Whether a node is a full cluster node, in the corosync membership. A satellite, which is Muster's remote node without a
+ * connection resource (see unpack/nodes.mu), is a `ClusterMember` that is not in it.
+ * (spec/policy/state.mu:59)
  */
 export function isClusterNode(node: Host): boolean {
   return node.reach === 'Member' && !has(node.attributes, '#satellite')
 }
 
-/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:390) */
+/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:392) */
 export function allNamed(work: Work_, name2: string): List<number> {
   const e = get(work.entries, name2)
-  if (e !== null) return itemAt(work.namesakes, e, '391:14')
+  if (e !== null) return itemAt(work.namesakes, e, '393:14')
   return List.of<number>()
 }
 
 /**
  * The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
- * (spec/policy/state.mu:396)
+ * (spec/policy/state.mu:398)
  */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '398:9').parent !==
-    itemAt(work.resources, at2, '398:38').bundle; turn++) {
-    round(turn, 10, '398:3')
-    at2 = itemAt(work.resources, at2, '399:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '400:9').parent !==
+    itemAt(work.resources, at2, '400:38').bundle; turn++) {
+    round(turn, 10, '400:3')
+    at2 = itemAt(work.resources, at2, '401:11').parent ?? at2
   }
   return at2
 }
 
-/** Whether a node can run resources. (spec/policy/state.mu:405) */
+/** Whether a node can run resources. (spec/policy/state.mu:407) */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
- * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:410)
+ * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:412)
  */
 export function activeNodeOf(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '411:18')
+  const resource = itemAt(work.resources, r, '413:18')
   const m = resource.migration
   if (m !== null) {
     if (includes(resource.active, m.source)) {
@@ -883,7 +885,7 @@ export function activeNodeOf(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '416:58').online && !itemAt(work.hosts, h2, '416:87').unclean
+          h2 => itemAt(work.hosts, h2, '418:58').online && !itemAt(work.hosts, h2, '418:87').unclean
         ),
       ),
     )
@@ -894,46 +896,46 @@ export function activeNodeOf(work: Work_, r: number): number | null {
 
 /**
  * The current role of a primitive, or the highest role among the members of a group or clone.
- * (spec/policy/state.mu:424)
+ * (spec/policy/state.mu:426)
  */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '425:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '427:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '426:11').members) === 0
-            ? itemAt(work.resources, r, '426:48').role
+        : size(itemAt(work.resources, r, '428:11').members) === 0
+            ? itemAt(work.resources, r, '428:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '427:38').members.items.map(m => roleOf(work, m))),
-                '427:8',
+                new List<number>(itemAt(work.resources, r, '429:38').members.items.map(m => roleOf(work, m))),
+                '429:8',
               )
     },
-    '424:1',
+    '426:1',
   )
 }
 
-/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:430) */
+/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:432) */
 export function nextRoleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '431:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '433:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '432:11').members) === 0
-            ? itemAt(work.resources, r, '432:48').next
+        : size(itemAt(work.resources, r, '434:11').members) === 0
+            ? itemAt(work.resources, r, '434:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '433:42').members.items.map(m => nextRoleOf(work, m))),
-                '433:8',
+                new List<number>(itemAt(work.resources, r, '435:42').members.items.map(m => nextRoleOf(work, m))),
+                '435:8',
               )
     },
-    '430:1',
+    '432:1',
   )
 }
 
-/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:436) */
+/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:438) */
 export function assignedNodesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '437:18')
+      const resource = itemAt(work.resources, r, '439:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -949,15 +951,15 @@ export function assignedNodesOf(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '436:1',
+    '438:1',
   )
 }
 
-/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:454) */
+/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:456) */
 export function assignedNodeOf(work: Work_, r: number): number | null {
-  if (size(itemAt(work.resources, r, '455:6').members) === 0) {
-    return itemAt(work.resources, r, '455:47').place
+  if (size(itemAt(work.resources, r, '457:6').members) === 0) {
+    return itemAt(work.resources, r, '457:47').place
   }
   const all = assignedNodesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '457:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '459:38') : null
 }

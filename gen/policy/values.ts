@@ -36,7 +36,7 @@ export type Kind = 'Text' | 'Whole' | 'Decimal'
 export type Test = 'Defined' | 'Undefined' | 'Equal' | 'Unequal' | 'Less' | 'AtMost' | 'More' | 'AtLeast'
 
 /**
- * A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression.
+ * A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression. `than` is the value to compare with.
  * (spec/policy/values.mu:14)
  */
 export type Rule =

@@ -209,7 +209,10 @@ export function isRelayed(payload: Payload): boolean {
   return groupOf(payload) !== null || payload.kind === 'Note'
 }
 
-/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/event-log.mu:86) */
+/**
+ * The payload size of an event, in bytes. All events but group messages and their fragments count as 0.
+ * (spec/satellite/event-log.mu:86)
+ */
 export function weightOf(event: News): number {
   if (event.kind === 'Said' && event.payload.kind === 'GroupMcast') {
     const bytes = event.payload.size

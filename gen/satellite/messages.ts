@@ -44,7 +44,7 @@ export type Whose =
  * - `incarnation`, `firstEpoch`: its incarnation (see `OutboxState`).
  * - `deliveredUpTo`: the number of its last delivered message in this incarnation.
  * - `processes`: its processes that are in groups.
- * - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
+ * - `gone`: it is unreachable, has shut down or was abandoned without quorum, and its processes have left their groups.
  * (spec/satellite/messages.mu:22)
  */
 export type Known = Rec & {
@@ -57,7 +57,10 @@ export type Known = Rec & {
   readonly born: Place | null
 }
 
-/** The replicated state, or one part of it during a transfer. (spec/satellite/messages.mu:37) */
+/**
+ * The replicated state, or one part of it during a transfer. `prefers`: the preferred parents of each satellite, best first.
+ * `drained`: the parents that an operator has taken out of service. (spec/satellite/messages.mu:38)
+ */
 export type Knowledge = Rec & {
   readonly known: SortedMap<NodeId, Known>
   readonly prefers: SortedMap<NodeId, List<NodeId>>
@@ -71,7 +74,8 @@ export type Knowledge = Rec & {
  * - `lastEventAt`: the sequence number of the latest event that it logged or missed.
  * - `openSessions`: the satellites with which it has an open session.
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
- * - `ringOffset`: the offset that it adds to ring sequence numbers. (spec/satellite/messages.mu:50)
+ * - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
+ * (spec/satellite/messages.mu:51)
  */
 export type Stance = Rec & {
   readonly quorate: boolean
@@ -84,7 +88,7 @@ export type Stance = Rec & {
   readonly lead: number
 }
 
-/** The report of a parent that uses the earlier protocol. (spec/satellite/messages.mu:70) */
+/** The report of a parent that uses the earlier protocol. (spec/satellite/messages.mu:71) */
 export type Report = Rec & {
   readonly quorate: boolean
   readonly at: Place
@@ -95,7 +99,7 @@ export type Report = Rec & {
 
 /**
  * A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
- * describe. (spec/satellite/messages.mu:79)
+ * describe. (spec/satellite/messages.mu:80)
  */
 export type Reported = Rec & {
   readonly whose: Whose
@@ -108,7 +112,7 @@ export type Reported = Rec & {
 
 /**
  * The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
- * (spec/satellite/messages.mu:89)
+ * (spec/satellite/messages.mu:90)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -117,7 +121,7 @@ export type Arrival = Rec & {
   readonly debt: Debt | null
 }
 
-/** The messages between parents. (spec/satellite/messages.mu:97) */
+/** The messages between parents. (spec/satellite/messages.mu:98) */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
@@ -141,15 +145,16 @@ export type Word =
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
   | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
 
-/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:130) */
+/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:131) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:132) */
+/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:133) */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
 /**
  * A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
- * then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. (spec/satellite/messages.mu:182)
+ * then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. `last` is the satellite's position in the total order.
+ * (spec/satellite/messages.mu:183)
  */
 export type Session = Rec & {
   readonly bond: Place
@@ -378,7 +383,7 @@ export const emptyTable: Knowledge = Knowledge$({
 /**
  * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
  * releases ignore that id, whereas they could not decode a report with an additional field.
- * (spec/satellite/messages.mu:63)
+ * (spec/satellite/messages.mu:64)
  */
 export function supportsLastResort(parent: NodeId, summary: Stance): boolean {
   return has(summary.keeps, parent)
@@ -386,13 +391,13 @@ export function supportsLastResort(parent: NodeId, summary: Stance): boolean {
 
 /**
  * A report's `at` without the ring offset, which one side of a partition may have raised on its own.
- * (spec/satellite/messages.mu:66)
+ * (spec/satellite/messages.mu:67)
  */
 export function withoutOffset(summary: Stance): Place {
-  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '67:55') }) })
+  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '68:55') }) })
 }
 
-/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:135) */
+/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:136) */
 export function newEntry(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -407,7 +412,7 @@ export function newEntry(): Known {
 
 /**
  * The parent to which a satellite is assigned, or which has claimed or holds it.
- * (spec/satellite/messages.mu:147)
+ * (spec/satellite/messages.mu:148)
  */
 export function parentOf(owner: Whose): NodeId | null {
   if (owner.kind === 'Nobodys') return null
@@ -425,12 +430,12 @@ export function parentOf(owner: Whose): NodeId | null {
 
 /**
  * The parent with the latest state: by `at`, then by `lastEventAt`. Ties go to the lowest id, so that all choose the same table even if
- * the tied parents have diverged. (spec/satellite/messages.mu:156)
+ * the tied parents have diverged. (spec/satellite/messages.mu:157)
  */
 export function mostRecentParent(reports: SortedMap<NodeId, Stance>): NodeId {
-  let best: NodeId = min(keysOf(reports), '157:14')
+  let best: NodeId = min(keysOf(reports), '158:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '159:16')
+    const ours = valueAt(reports, best, '160:16')
     if (precedes(withoutOffset(ours), withoutOffset(theirs)) ||
       same(ours.at, theirs.at) && precedes(ours.heard, theirs.heard)) {
       best = n
@@ -441,13 +446,13 @@ export function mostRecentParent(reports: SortedMap<NodeId, Stance>): NodeId {
 
 /**
  * Splits a set into parts of at most `satellitesPerMessage`. The empty set gives one empty part.
- * (spec/satellite/messages.mu:172)
+ * (spec/satellite/messages.mu:173)
  */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '176:20'), '176:14').items.map(
-      i => toSet(take(drop(all, int(i * satellitesPerMessage, '175:26')), satellitesPerMessage))
+    range(0, div(Math.max(0, size(all) - 1), satellitesPerMessage, '177:20'), '177:14').items.map(
+      i => toSet(take(drop(all, int(i * satellitesPerMessage, '176:26')), satellitesPerMessage))
     ),
   )
 }

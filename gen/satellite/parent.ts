@@ -664,7 +664,10 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent/ownership.mu:76 */
+/**
+ * No claim has progressed in time, so those in progress no longer count against the window.
+ * (spec/satellite/parent/ownership.mu:77)
+ */
 function onStalled(x: ParentWork): void {
   const { state } = x
   state.pending = x.wrote(167, emptySet<NodeId>())
@@ -674,7 +677,7 @@ function onStalled(x: ParentWork): void {
 /**
  * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
- * (spec/satellite/parent/ownership.mu:186)
+ * (spec/satellite/parent/ownership.mu:187)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -687,9 +690,9 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, 'spec/satellite/parent/ownership.mu:189:27') +
-        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:189:47'),
-      'spec/satellite/parent/ownership.mu:189:27',
+      int(4 * state.found, 'spec/satellite/parent/ownership.mu:190:27') +
+        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:190:47'),
+      'spec/satellite/parent/ownership.mu:190:27',
     ),
   )
   state.found = x.wrote(168, 0)
@@ -705,8 +708,8 @@ function onAgain(x: ParentWork): void {
     size(ahead) > most
       ? itemAt(
           ahead,
-          int(most - 1, 'spec/satellite/parent/ownership.mu:195:53'),
-          'spec/satellite/parent/ownership.mu:195:47',
+          int(most - 1, 'spec/satellite/parent/ownership.mu:196:53'),
+          'spec/satellite/parent/ownership.mu:196:47',
         )
       : null,
   )
@@ -714,9 +717,9 @@ function onAgain(x: ParentWork): void {
     state.sweep = x.wrote(
       173,
       mod(
-        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:196:69'),
+        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:197:69'),
         4,
-        'spec/satellite/parent/ownership.mu:196:68',
+        'spec/satellite/parent/ownership.mu:197:68',
       ),
     )
   }
@@ -1051,7 +1054,7 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
 
 /**
  * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
- * locally. (spec/satellite/parent/replay-buffer.mu:129)
+ * locally. (spec/satellite/parent/replay-buffer.mu:130)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1065,7 +1068,7 @@ function onTurn(x: ParentWork, { service }: Turn): void {
 
 /**
  * At the end of that synchronisation, the members' lists replace their entries in the directory.
- * (spec/satellite/parent/replay-buffer.mu:137)
+ * (spec/satellite/parent/replay-buffer.mu:138)
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
@@ -1307,7 +1310,7 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
 }
 
 /**
- * Claims the next batch from the queue, once half of the window is free.
+ * Claims the next batch from the queue, once at most half of `window`, the limit on claims in progress, is in use.
  * (spec/satellite/parent/ownership.mu:63)
  */
 function claimBatch(x: ParentWork): void {
@@ -1330,7 +1333,7 @@ function claimBatch(x: ParentWork): void {
 
 /**
  * Applies a delivered claim, whose sequence number becomes the epoch. The claimant then connects, unless its own configuration lacks
- * the satellite. (spec/satellite/parent/ownership.mu:85)
+ * the satellite. (spec/satellite/parent/ownership.mu:86)
  */
 function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
@@ -1341,7 +1344,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:87:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:88:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1363,7 +1366,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 /**
  * Handles a satellite that refused an epoch because it has `reached` a later sequence number. This ring is quorate and has delivered
  * no later claim, so that number is from a ring that no longer exists. The parents raise `ringOffset` beyond it, and claim again.
- * (spec/satellite/parent/ownership.mu:101)
+ * (spec/satellite/parent/ownership.mu:102)
  */
 function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
@@ -1371,8 +1374,8 @@ function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: Place): void
     state.lead = x.wrote(
       20,
       int(
-        int(reached.ring.seq + 1, 'spec/satellite/parent/ownership.mu:102:54') - state.ring.seq,
-        'spec/satellite/parent/ownership.mu:102:54',
+        int(reached.ring.seq + 1, 'spec/satellite/parent/ownership.mu:103:54') - state.ring.seq,
+        'spec/satellite/parent/ownership.mu:103:54',
       ),
     )
   }
@@ -1386,7 +1389,7 @@ function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: Place): void
 
 /**
  * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
- * (spec/satellite/parent/ownership.mu:110)
+ * (spec/satellite/parent/ownership.mu:111)
  */
 function finishClaim(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1401,11 +1404,11 @@ function finishClaim(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Applies a delivered `Bind`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has restarted,
- * was regarded as gone, or is ahead of the table. (spec/satellite/parent/ownership.mu:118)
+ * was regarded as gone, or is ahead of the table. (spec/satellite/parent/ownership.mu:119)
  */
 function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, handshake: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:119:17')
+  const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:120:17')
   let firstEpoch: Place | null = null as Place | null
   let acknowledged: number = handshake.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1440,7 +1443,7 @@ function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Plac
         tried: emptySet<NodeId>(),
         life: handshake.life,
         told: deliveredUpTo,
-        own: valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:146:18').own,
+        own: valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:147:18').own,
         gone: false,
         born: firstEpoch,
       }),
@@ -1452,21 +1455,21 @@ function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Plac
   if (x.asked(29, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:155:31'))) {
+  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:156:31'))) {
     if (x.asked(31, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:157:24'))
+    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:158:24'))
   }
   if (x.asked(33, has(state.drained, parent))) {
     rebalanceAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
   }
 }
 
-/** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu:165) */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu:166) */
 function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:166:14').own.items) {
+  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:167:14').own.items) {
     deliverFromSatellite(
       x,
       satellite,
@@ -1476,7 +1479,7 @@ function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** Leaves a satellite without a parent and without processes. (spec/satellite/parent/ownership.mu:172) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent/ownership.mu:173) */
 function unassign(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(34, get(state.sessions, satellite) !== null)) {
@@ -1489,13 +1492,13 @@ function unassign(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Schedules a retry of the absent satellites, if this parent has the lowest id.
- * (spec/satellite/parent/ownership.mu:180)
+ * (spec/satellite/parent/ownership.mu:181)
  */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
   if (x.asked(
     35,
-    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:181:16') && !has(state.armed, again),
+    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:182:16') && !has(state.armed, again),
   )) {
     x.arm(again, 5000)
   }
@@ -1503,7 +1506,7 @@ function retryLater(x: ParentWork): void {
 
 /**
  * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
- * (spec/satellite/parent/ownership.mu:203)
+ * (spec/satellite/parent/ownership.mu:204)
  */
 function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
@@ -1515,14 +1518,14 @@ function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): vo
   const best = nextParent(
     x,
     emptySet<NodeId>(),
-    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:206:31'),
+    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:207:31'),
   )
   state.known = x.wrote(
     37,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:207:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:208:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1944,8 +1947,9 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
 }
 
 /**
- * Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
- * (spec/satellite/parent/replay-buffer.mu:102)
+ * Handles a fragmented message that was begun on an earlier ring and ends after the state exchange (`uneven`). Only the members from
+ * that ring deliver it, so it cannot have a sequence number, and its audience is notified of a gap.
+ * (spec/satellite/parent/replay-buffer.mu:103)
  */
 function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
@@ -1953,7 +1957,7 @@ function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): vo
   clearLog(x)
   state.dropped = x.wrote(
     99,
-    alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:105:37') }),
+    alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:106:37') }),
   )
   if (x.asked(100, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
@@ -1964,7 +1968,7 @@ function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): vo
 
 /**
  * Discards the log, and records that satellites have missed an event here.
- * (spec/satellite/parent/replay-buffer.mu:112)
+ * (spec/satellite/parent/replay-buffer.mu:113)
  */
 function recordGap(x: ParentWork): void {
   const { state } = x
@@ -1972,7 +1976,7 @@ function recordGap(x: ParentWork): void {
   state.lapsed = x.wrote(101, here(x))
 }
 
-/** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu:118) */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu:119) */
 function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1990,11 +1994,11 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
 
 /**
  * Logs an event under a new sequence number, and forwards it to those of the `satellites` that it concerns.
- * (spec/satellite/parent/replay-buffer.mu:154)
+ * (spec/satellite/parent/replay-buffer.mu:155)
  */
 function logAndForward(x: ParentWork, event: News, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(105, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:155:14'))
+  state.index = x.wrote(105, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:156:14'))
   state.at = x.wrote(106, here(x))
   const entry = Entry$({ place: state.at, news: event })
   appendEntry(x, entry)
@@ -2003,23 +2007,23 @@ function logAndForward(x: ParentWork, event: News, satellites: SortedSet<NodeId>
   if (!x.asked(
     107,
     state.unmarked >= config.mark ||
-      int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:160:37') >= config.weight,
+      int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:161:37') >= config.weight,
   )) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), satellites)
   state.unmarked = x.wrote(108, 0)
   state.unmarkedWeight = x.wrote(109, 0)
 }
 
-/** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu:167) */
+/** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu:168) */
 function appendEntry(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
   state.news = x.wrote(110, append(state.news, entry))
-  state.weight = x.wrote(111, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:170:15'))
-  state.unmarked = x.wrote(112, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:171:17'))
+  state.weight = x.wrote(111, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:171:15'))
+  state.unmarked = x.wrote(112, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:172:17'))
   state.unmarkedWeight = x.wrote(
     113,
-    int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:172:23'),
+    int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:173:23'),
   )
   if (x.asked(114, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
@@ -2028,31 +2032,31 @@ function appendEntry(x: ParentWork, entry: Entry): void {
 
 /**
  * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
- * (spec/satellite/parent/replay-buffer.mu:177)
+ * (spec/satellite/parent/replay-buffer.mu:178)
  */
 function trim(x: ParentWork): void {
   const { config, state } = x
   const most = int(
-    config.history - div(config.history, 16, 'spec/satellite/parent/replay-buffer.mu:178:33'),
-    'spec/satellite/parent/replay-buffer.mu:178:16',
+    config.history - div(config.history, 16, 'spec/satellite/parent/replay-buffer.mu:179:33'),
+    'spec/satellite/parent/replay-buffer.mu:179:16',
   )
   const heaviest = int(
-    config.weight - div(config.weight, 16, 'spec/satellite/parent/replay-buffer.mu:179:36'),
-    'spec/satellite/parent/replay-buffer.mu:179:20',
+    config.weight - div(config.weight, 16, 'spec/satellite/parent/replay-buffer.mu:180:36'),
+    'spec/satellite/parent/replay-buffer.mu:180:20',
   )
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
     115,
-    int(old + 1, 'spec/satellite/parent/replay-buffer.mu:182:11') < size(state.news) &&
-      (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:182:45') > most || rest > heaviest),
+    int(old + 1, 'spec/satellite/parent/replay-buffer.mu:183:11') < size(state.news) &&
+      (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:183:45') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, 'spec/satellite/parent/replay-buffer.mu:182:5')
+    round(turn, 100000, 'spec/satellite/parent/replay-buffer.mu:183:5')
     rest = int(
-      rest - weightOf(itemAt(state.news, old, 'spec/satellite/parent/replay-buffer.mu:183:31').news),
-      'spec/satellite/parent/replay-buffer.mu:183:15',
+      rest - weightOf(itemAt(state.news, old, 'spec/satellite/parent/replay-buffer.mu:184:31').news),
+      'spec/satellite/parent/replay-buffer.mu:184:15',
     )
-    old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:184:14')
+    old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:185:14')
   }
   if (!x.asked(116, old > 0)) return // the newest entry is never dropped
   state.weight = x.wrote(117, rest)
@@ -2060,14 +2064,14 @@ function trim(x: ParentWork): void {
     118,
     itemAt(
       state.news,
-      int(old - 1, 'spec/satellite/parent/replay-buffer.mu:188:29'),
-      'spec/satellite/parent/replay-buffer.mu:188:16',
+      int(old - 1, 'spec/satellite/parent/replay-buffer.mu:189:29'),
+      'spec/satellite/parent/replay-buffer.mu:189:16',
     ).place,
   )
   state.news = x.wrote(119, drop(state.news, old))
 }
 
-/** Discards the log. (spec/satellite/parent/replay-buffer.mu:193) */
+/** Discards the log. (spec/satellite/parent/replay-buffer.mu:194) */
 function clearLog(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(120, List.of<Entry>())
@@ -2078,7 +2082,7 @@ function clearLog(x: ParentWork): void {
 
 /**
  * Sends a log entry to those of the `satellites` that it concerns.
- * (spec/satellite/parent/replay-buffer.mu:201)
+ * (spec/satellite/parent/replay-buffer.mu:202)
  */
 function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -2306,7 +2310,7 @@ function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<Nod
 }
 
 /**
- * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `handingOver`).
+ * Reassigns a satellite. The old parent stops serving it, but keeps the connection until the new parent's claim succeeds or fails.
  * (spec/satellite/parent/commands.mu:122)
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
@@ -2354,7 +2358,7 @@ function close(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
- * gets a snapshot, which reports a gap unless it is the satellite's first.
+ * gets a snapshot, which reports a gap unless it is the satellite's first. `missed` rules out a replay: the log lacks events for it.
  * (spec/satellite/parent/sessions.mu:83)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
@@ -2511,7 +2515,7 @@ function quorum({ state }: ParentReading): boolean {
 
 /**
  * The recipients of a message: its sender, and the nodes that have a process in its group.
- * (spec/satellite/parent/replay-buffer.mu:144)
+ * (spec/satellite/parent/replay-buffer.mu:145)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -2519,7 +2523,7 @@ function audience({ state }: ParentReading, payload: Payload, from2: NodeId): So
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** Whether a satellite is among the recipients. (spec/satellite/parent/replay-buffer.mu:150) */
+/** Whether a satellite is among the recipients. (spec/satellite/parent/replay-buffer.mu:151) */
 function reachesSatellite(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return isRelayed(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2564,31 +2568,31 @@ const sites: readonly Site[] = [
   /* 10 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 68, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
   /* 11 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 69, column: 7, text: 'pending := pending + batch', field: 'pending' },
   /* 12 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 73, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 13 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 86, column: 10, text: 'ownerOf(satellite) == AssignedTo(from)', reason: 'the satellite is not assigned to that parent' },
-  /* 14 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 87, column: 5, text: 'known[satellite].owner := Claimed(parent: from, epoch: here())', field: 'known' },
-  /* 15 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 88, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
-  /* 16 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 90, column: 8, text: 'get(configured, satellite) == None' },
-  /* 17 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 93, column: 7, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 18 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 94, column: 7, text: 'sessions[satellite] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)', field: 'sessions' },
-  /* 19 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 102, column: 8, text: 'not precedes(reached, here())' },
-  /* 20 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 102, column: 40, text: 'ringOffset := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 21 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 103, column: 5, text: 'at := here()', field: 'at' },
-  /* 22 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 104, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 23 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 111, column: 8, text: 'satellite in pending' },
-  /* 24 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 112, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 25 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 113, column: 8, text: 'satellite in handingOver' },
-  /* 26 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 135, column: 10, text: 'change.number <= deliveredUpTo' },
-  /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 137, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
-  /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 141, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
-  /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 154, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 155, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 156, column: 10, text: 'returnedCount == 0' },
-  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 157, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
-  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 159, column: 8, text: 'parent in drained' },
-  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 173, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 181, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
-  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 204, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
-  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 207, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 13 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 87, column: 10, text: 'ownerOf(satellite) == AssignedTo(from)', reason: 'the satellite is not assigned to that parent' },
+  /* 14 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 88, column: 5, text: 'known[satellite].owner := Claimed(parent: from, epoch: here())', field: 'known' },
+  /* 15 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 89, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
+  /* 16 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 91, column: 8, text: 'get(configured, satellite) == None' },
+  /* 17 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 94, column: 7, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 18 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 95, column: 7, text: 'sessions[satellite] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)', field: 'sessions' },
+  /* 19 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 103, column: 8, text: 'not precedes(reached, here())' },
+  /* 20 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 103, column: 40, text: 'ringOffset := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 21 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 104, column: 5, text: 'at := here()', field: 'at' },
+  /* 22 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 105, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 23 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 112, column: 8, text: 'satellite in pending' },
+  /* 24 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 113, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 25 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 114, column: 8, text: 'satellite in handingOver' },
+  /* 26 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 136, column: 10, text: 'change.number <= deliveredUpTo' },
+  /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 138, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
+  /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 142, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
+  /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 155, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 156, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 157, column: 10, text: 'returnedCount == 0' },
+  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 158, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
+  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 160, column: 8, text: 'parent in drained' },
+  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 174, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 182, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
+  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 205, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
+  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 208, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
   /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'become Waiting', field: 'phase' },
   /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
   /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 38, column: 5, text: 'round := index', field: 'round' },
@@ -2649,35 +2653,35 @@ const sites: readonly Site[] = [
   /* 95 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 36, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
   /* 96 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 50, column: 12, text: 'not isDuplicate(get(delivered, satellite), messageId, payload)', reason: 'the message was delivered here on another ring' },
   /* 97 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 52, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
-  /* 98 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 103, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 99 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 105, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 100 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 106, column: 8, text: 'phase == Acting' },
-  /* 101 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 114, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
-  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 120, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 103 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 121, column: 15, text: 'isJoinOrLeave(payload)' },
-  /* 104 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 122, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
-  /* 105 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 155, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 156, column: 5, text: 'at := here()', field: 'at' },
-  /* 107 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 160, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
-  /* 108 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 162, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 163, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 169, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
-  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 170, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 112 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 171, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 113 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 172, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 114 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
-  /* 115 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 182, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
-  /* 116 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 186, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
-  /* 117 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 187, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 188, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
-  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 189, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
-  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 194, column: 5, text: 'replayBuffer := []', field: 'news' },
-  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 195, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 122 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 196, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 123 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 197, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 124 */ { kind: 'where', file: 'spec/satellite/parent/replay-buffer.mu', line: 205, column: 48, text: 'recipients meets acceptsIds' },
-  /* 125 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 214, column: 12, text: 'recipients != {}' },
-  /* 126 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 231, column: 61, text: 'satellite in satellites' },
+  /* 98 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 104, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 99 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 106, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 100 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 107, column: 8, text: 'phase == Acting' },
+  /* 101 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 115, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
+  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 121, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 103 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 122, column: 15, text: 'isJoinOrLeave(payload)' },
+  /* 104 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 123, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
+  /* 105 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 156, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 157, column: 5, text: 'at := here()', field: 'at' },
+  /* 107 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 161, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
+  /* 108 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 163, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 164, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 170, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
+  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 171, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 112 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 172, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 113 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 114 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
+  /* 115 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 183, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
+  /* 116 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 187, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
+  /* 117 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 188, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 189, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
+  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
+  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 195, column: 5, text: 'replayBuffer := []', field: 'news' },
+  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 196, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 122 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 197, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 123 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 124 */ { kind: 'where', file: 'spec/satellite/parent/replay-buffer.mu', line: 206, column: 48, text: 'recipients meets acceptsIds' },
+  /* 125 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 215, column: 12, text: 'recipients != {}' },
+  /* 126 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 232, column: 61, text: 'satellite in satellites' },
   /* 127 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
   /* 128 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
   /* 129 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
@@ -2718,13 +2722,13 @@ const sites: readonly Site[] = [
   /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 88, column: 12, text: 'isFor(entry.event, satellite)' },
   /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 92, column: 10, text: 'ringOffset > 0' },
   /* 166 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 96, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 77, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 190, column: 5, text: 'returnedCount := 0', field: 'found' },
-  /* 169 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 191, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
-  /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 193, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
-  /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 195, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 172 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 173 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 78, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 191, column: 5, text: 'returnedCount := 0', field: 'found' },
+  /* 169 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 192, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 194, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 172 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 197, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 173 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 197, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
   /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
   /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
   /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
@@ -2782,10 +2786,10 @@ const sites: readonly Site[] = [
   /* 228 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 95, column: 8, text: 'not uneven()' },
   /* 229 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 95, column: 23, text: 'index := index + 1', field: 'index' },
   /* 230 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 231 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 130, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
-  /* 232 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 132, column: 10, text: 'k.processes != {}' },
-  /* 233 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 138, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
-  /* 234 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 140, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 231 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 131, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
+  /* 232 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 133, column: 10, text: 'k.processes != {}' },
+  /* 233 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 139, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
+  /* 234 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 141, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
   /* 235 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
   /* 236 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
   /* 237 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },

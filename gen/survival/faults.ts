@@ -59,12 +59,13 @@ import type { Service, Survey } from '../survival/survey.ts'
 
 /**
  * The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
+ * `muster check CIB.xml` searches their sequences. A satellite is a remote node without a connection resource (policy/unpack/nodes.mu).
  */
 
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:16 */
+/** spec/survival/faults.mu:17 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -85,7 +86,7 @@ export type Event =
 
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
- * (spec/survival/faults.mu:38)
+ * (spec/survival/faults.mu:39)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -170,7 +171,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /**
  * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
- * (spec/survival/faults.mu:41)
+ * (spec/survival/faults.mu:42)
  */
 export function faultsAt(
   cluster: Situation,
@@ -220,7 +221,7 @@ export function faultsAt(
 
 /**
  * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
- * (spec/survival/faults.mu:58)
+ * (spec/survival/faults.mu:59)
  */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
@@ -234,7 +235,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** The repairs that can occur in this state. (spec/survival/faults.mu:67) */
+/** The repairs that can occur in this state. (spec/survival/faults.mu:68) */
 export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -248,7 +249,7 @@ export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   return size(expiringResources(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:75 */
+/** spec/survival/faults.mu:76 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -258,7 +259,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:84) */
+/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:85) */
 export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -333,7 +334,7 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:114) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:115) */
 export function asRecorded(cib: Cib): Situation {
   return alter(stateWithoutFaults(
     alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
@@ -346,32 +347,32 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:122)
+ * (spec/survival/faults.mu:123)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '124:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '125:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
- * Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:127)
+ * Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
+ * (spec/survival/faults.mu:128)
  */
 export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '128:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '129:78'))),
   )
   for (const h2 of union(ringNodes(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '130:17'))) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '131:17'))) {
       cluster2 = rejoinNode(cluster2, setup, h2)
     }
   }
   for (const h3 of union(ringNodes(cluster2.cib), satellites).items) {
     const transient = withoutAttributes(
-      concat(itemAt(cluster2.cib.nodes, h3, '133:39').transient, itemAt(setup.attributes, h3, '133:72')),
+      concat(itemAt(cluster2.cib.nodes, h3, '134:39').transient, itemAt(setup.attributes, h3, '134:72')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -379,8 +380,8 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          asOnline(itemAt(cluster2.cib.nodes, h3, '134:38'), alter(historyAt(cluster2, h3), { transient })),
-          '134:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '135:38'), alter(historyAt(cluster2, h3), { transient })),
+          '135:5',
         ),
       }),
     })
@@ -398,7 +399,7 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
 /**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:143)
+ * (spec/survival/faults.mu:144)
  */
 export function withConfiguration(cluster: Situation, other: Cib): Situation {
   const removed = without(
@@ -423,7 +424,7 @@ export function withConfiguration(cluster: Situation, other: Cib): Situation {
 
 /**
  * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:159)
+ * (spec/survival/faults.mu:160)
  */
 export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
@@ -439,7 +440,10 @@ export function withoutResources(node: NodeEntry, names: SortedSet<string>): Nod
   })
 }
 
-/** spec/survival/faults.mu:169 */
+/**
+ * The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket.
+ * (spec/survival/faults.mu:171)
+ */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -458,7 +462,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:183)
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:185)
  */
 export function withPendingCompleted(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -474,14 +478,14 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:192 */
+/** spec/survival/faults.mu:194 */
 export function asCompleted(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:198)
+ * (spec/survival/faults.mu:200)
  */
 export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
@@ -489,7 +493,7 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '201:52')), '201:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '203:52')), '203:21'),
       }),
     })
   }
@@ -498,14 +502,14 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:206)
+ * (spec/survival/faults.mu:208)
  */
 export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '207:14')
+  const node = itemAt(cluster2.cib.nodes, h, '209:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '210:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '212:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -517,7 +521,7 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '217:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '219:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -533,11 +537,11 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:225)
+ * (spec/survival/faults.mu:227)
  */
 export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '226:14')
+  const node = itemAt(cluster2.cib.nodes, h, '228:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -549,12 +553,12 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '232:36'),
+              itemAt(setup.attributes, h, '234:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '229:3',
+        '231:3',
       ),
     }),
   })
@@ -566,7 +570,7 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-/** spec/survival/faults.mu:242 */
+/** spec/survival/faults.mu:244 */
 export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -574,15 +578,15 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '243:40'), name2, isSet),
-        '243:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '245:40'), name2, isSet),
+        '245:3',
       ),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:249) */
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:251) */
 export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -591,7 +595,7 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:253)
+ * (spec/survival/faults.mu:255)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -607,7 +611,7 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:267 */
+/** spec/survival/faults.mu:269 */
 export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -625,7 +629,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:282)
+ * (spec/survival/faults.mu:284)
  */
 export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
@@ -644,7 +648,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:298)
+ * (spec/survival/faults.mu:300)
  */
 export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
@@ -658,14 +662,14 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:308)
+ * (spec/survival/faults.mu:310)
  */
 export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '313:32')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '315:32')).failures.items.map(f => f.name)),
     ).items) {
       cluster2 = storeHistory(cluster2, h, withFailuresCleared(historyAt(cluster2, h), name2))
     }

@@ -7,7 +7,7 @@ import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
 import { type Situation, members } from '../survival/situation.ts'
 
 /**
- * Fencing as the search models it: whether a node can be fenced, by which devices, and whether two nodes can fence each other at once.
+ * Fencing in `muster check CIB.xml`: whether a node can be fenced, by which devices, and whether two nodes can fence each other at once.
  */
 
 const file = 'spec/survival/fencer.mu'

@@ -195,7 +195,8 @@ export function isUnintended(outage: Lack): boolean {
 
 /**
  * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
- * alone during maintenance. (spec/survival/properties.mu:87)
+ * alone during maintenance. `auxiliary` resources are fence devices and connections; a `Blocked` one is active but cannot be recovered.
+ * (spec/survival/properties.mu:87)
  */
 export function isAvoidable(result: Scene, outage: Lack): boolean {
   const service = valueAt(result.survey.services, outage.goal.name, '88:17')
@@ -238,8 +239,8 @@ export function obstacleExpires(result: Scene, blocked: Bar): boolean {
 }
 
 /**
- * The resources that were interrupted although the event did not affect them. The caller reports each only if a small change of the CIB
- * avoids it. (spec/survival/properties.mu:116)
+ * The resources that were interrupted although the event did not affect them. `Moved` and `Restarted` are reported only if
+ * `muster check` finds a change of the configuration that avoids them. (spec/survival/properties.mu:116)
  */
 export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
   if (!same(now.finish, Rests$({ kind: 'Rests' })) ||

@@ -188,7 +188,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. (spec/survival/reaction.mu:76)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:76)
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -317,25 +317,28 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** spec/survival/reaction.mu:160 */
+/**
+ * A node's operation history. Callers that record a result first order it by resource name, with `sorted`.
+ * (spec/survival/reaction.mu:161)
+ */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '160:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '161:74'))
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:163)
+ * (spec/survival/reaction.mu:164)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '164:14')
+  const node = itemAt(cluster2.cib.nodes, h, '165:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '165:3',
+        '166:3',
       ),
     }),
   })
@@ -344,7 +347,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:171)
+ * anonymous clones too. (spec/survival/reaction.mu:172)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -358,29 +361,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:181)
+ * (spec/survival/reaction.mu:182)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '183:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '184:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '185:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '186:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '189:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '190:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:193 */
+/** spec/survival/reaction.mu:194 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -389,11 +392,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '195:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '196:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '194:3',
+        '195:3',
       ),
     }),
   })
@@ -402,7 +405,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:202)
+ * (spec/survival/reaction.mu:203)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -430,11 +433,11 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:219) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:220) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '221:16')
+    const node = itemAt(cluster2.cib.nodes, h, '222:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -442,7 +445,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '223:7',
+            '224:7',
           ),
         }),
       })
@@ -453,7 +456,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative score remains.
- * (spec/survival/reaction.mu:229)
+ * (spec/survival/reaction.mu:230)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -462,14 +465,14 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '230:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '231:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '232:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '233:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '230:3',
+        '231:3',
       ),
     }),
   })
@@ -479,7 +482,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:241)
+ * (spec/survival/reaction.mu:242)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -490,13 +493,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '244:14',
+      '245:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '246:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '247:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '247:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '248:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -504,13 +507,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '248:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '249:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '249:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '250:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '248:7',
+            '249:7',
           ),
         }),
       })
@@ -522,7 +525,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:258)
+ * (spec/survival/reaction.mu:259)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -538,11 +541,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '270:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '271:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:274 */
+/** spec/survival/reaction.mu:275 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

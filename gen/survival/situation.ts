@@ -81,7 +81,7 @@ export function stateWithoutFaults(cib: Cib): Situation {
 }
 
 /**
- * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite counts as "remote".
+ * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite, which has no connection resource, counts as "remote".
  * (spec/survival/situation.mu:38)
  */
 export function kindOf(node: NodeEntry): string {
@@ -158,7 +158,7 @@ export function withoutAttributes(blocks: List<Block>, names: SortedSet<string>)
 }
 
 /**
- * Sets or deletes a permanent node attribute. It is set in the first block, which has the built-in attributes and always applies.
+ * Sets or deletes a permanent node attribute. It is set in the first nvpair set, which has the built-in attributes and always applies.
  * (spec/survival/situation.mu:90)
  */
 export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {

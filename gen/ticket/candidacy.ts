@@ -219,7 +219,10 @@ export function canRun(p: Partition): boolean {
   return p.quorate || !p.needsQuorum
 }
 
-/** A missing attribute equals no value. (spec/ticket/candidacy.mu:51) */
+/**
+ * The first prerequisite that fails. A missing attribute fails every `eq` test, and passes every `ne` test.
+ * (spec/ticket/candidacy.mu:51)
+ */
 export function unmet(
   prerequisites: List<Prerequisite>,
   attributes: SortedMap<string, string>,
@@ -246,6 +249,7 @@ export interface CandidacyConfig {
   /** Whether the cluster can be surveyed, and for how long each `PartitionIs` counts. */
   readonly watches: boolean
   readonly reportLife: number
+  /** Whether the member (the ticket daemon) runs as a resource of its site's cluster; see `ticket/floating`. */
   readonly floating: boolean
   /** For models: the bid at the first start. */
   readonly initial: Bid | null
@@ -345,14 +349,14 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:149 */
+/** spec/ticket/candidacy.mu:150 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
   if (!x.asked(16, !config.floating)) return x.refuse(16) // the stored state of a floating member may be outdated
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:153 */
+/** spec/ticket/candidacy.mu:154 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
   state.bid = x.wrote(17, stored)
@@ -360,14 +364,14 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:158 */
+/** spec/ticket/candidacy.mu:159 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(19, next)
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:162 */
+/** spec/ticket/candidacy.mu:163 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
@@ -379,7 +383,7 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:174 */
+/** spec/ticket/candidacy.mu:175 */
 function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: PartitionIs): void {
   const { state } = x
   if (x.asked(21, leftActive)) {
@@ -395,7 +399,7 @@ function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: Partiti
   checkEligibility(x, false)
 }
 
-/** spec/ticket/candidacy.mu:185 */
+/** spec/ticket/candidacy.mu:186 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
@@ -403,7 +407,7 @@ function onReport(x: CandidacyWork): void {
 
 /**
  * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:206)
+ * (spec/ticket/candidacy.mu:207)
  */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
@@ -420,20 +424,20 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
 
 /**
  * The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:225)
+ * (spec/ticket/candidacy.mu:226)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:227) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:228) */
 function onProbe(x: CandidacyWork): void {
   if (x.asked(27, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:237 */
+/** spec/ticket/candidacy.mu:238 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
   if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
@@ -441,18 +445,18 @@ function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEn
   recordHandlerResult(x, now)
 }
 
-/** spec/ticket/candidacy.mu:242 */
+/** spec/ticket/candidacy.mu:243 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   recordHandlerResult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:254 */
+/** spec/ticket/candidacy.mu:255 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/candidacy.mu:137 */
+/** spec/ticket/candidacy.mu:138 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -467,7 +471,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:169 */
+/** spec/ticket/candidacy.mu:170 */
 function applyBid(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -475,7 +479,7 @@ function applyBid(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:186 */
+/** spec/ticket/candidacy.mu:187 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
@@ -494,7 +498,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:210 */
+/** spec/ticket/candidacy.mu:211 */
 function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
@@ -507,7 +511,7 @@ function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:220 */
+/** spec/ticket/candidacy.mu:221 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -517,17 +521,17 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:231 */
+/** spec/ticket/candidacy.mu:232 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
   // there is no handler, or it is already running
   if (!x.asked(11, config.handler && !has(state.armed, deadline))) return
-  state.run = x.wrote(12, mod(int(state.run + 1, '233:13'), config.runs, '233:12'))
+  state.run = x.wrote(12, mod(int(state.run + 1, '234:13'), config.runs, '234:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:246 */
+/** spec/ticket/candidacy.mu:247 */
 function recordHandlerResult(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(13, now)
@@ -540,23 +544,23 @@ function recordHandlerResult(x: CandidacyWork, now: boolean): void {
   state.waiting = x.wrote(15, false)
 }
 
-/** spec/ticket/candidacy.mu:104 */
+/** spec/ticket/candidacy.mu:105 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:105 */
+/** spec/ticket/candidacy.mu:106 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:107) */
+/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:108) */
 function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** spec/ticket/candidacy.mu:108 */
+/** spec/ticket/candidacy.mu:109 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -564,7 +568,7 @@ function isAvailable(x: CandidacyReading): boolean {
   return !config.watches || !isWatched(x) && !state.unavailable
 }
 
-/** The reason, other than the handler, why this site may not own the ticket. (spec/ticket/candidacy.mu:114) */
+/** The reason, other than the handler, why this site may not own the ticket. (spec/ticket/candidacy.mu:115) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -584,10 +588,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('114:46')
+  return unmatched('115:46')
 }
 
-/** spec/ticket/candidacy.mu:122 */
+/** spec/ticket/candidacy.mu:123 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -626,35 +630,35 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 171, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 191, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 192, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
-  /* 3 */ { kind: 'assign', file, line: 193, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
-  /* 4 */ { kind: 'assign', file, line: 195, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
-  /* 5 */ { kind: 'when', file, line: 197, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'assign', file, line: 198, column: 5, text: 'partition := now', field: 'partition' },
-  /* 7 */ { kind: 'assign', file, line: 199, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 8 */ { kind: 'if', file, line: 211, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 9 */ { kind: 'if', file, line: 213, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 10 */ { kind: 'assign', file, line: 216, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 11 */ { kind: 'when', file, line: 232, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
-  /* 12 */ { kind: 'assign', file, line: 233, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 13 */ { kind: 'assign', file, line: 247, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 14 */ { kind: 'if', file, line: 251, column: 8, text: 'waiting' },
-  /* 15 */ { kind: 'assign', file, line: 252, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 16 */ { kind: 'when', file, line: 150, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
-  /* 17 */ { kind: 'assign', file, line: 154, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 18 */ { kind: 'assign', file, line: 155, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 19 */ { kind: 'assign', file, line: 159, column: 5, text: 'bid := next', field: 'bid' },
-  /* 20 */ { kind: 'assign', file, line: 163, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 21 */ { kind: 'if', file, line: 176, column: 8, text: 'leftActive' },
-  /* 22 */ { kind: 'assign', file, line: 176, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
-  /* 23 */ { kind: 'when', file, line: 181, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 24 */ { kind: 'assign', file, line: 182, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 25 */ { kind: 'assign', file, line: 207, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 26 */ { kind: 'if', file, line: 208, column: 8, text: 'surveying' },
-  /* 27 */ { kind: 'if', file, line: 228, column: 8, text: 'bidValue() > 0' },
-  /* 28 */ { kind: 'when', file, line: 238, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 172, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 192, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 193, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
+  /* 3 */ { kind: 'assign', file, line: 194, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
+  /* 4 */ { kind: 'assign', file, line: 196, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
+  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'assign', file, line: 199, column: 5, text: 'partition := now', field: 'partition' },
+  /* 7 */ { kind: 'assign', file, line: 200, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 8 */ { kind: 'if', file, line: 212, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 9 */ { kind: 'if', file, line: 214, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 10 */ { kind: 'assign', file, line: 217, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 233, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
+  /* 12 */ { kind: 'assign', file, line: 234, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 13 */ { kind: 'assign', file, line: 248, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 14 */ { kind: 'if', file, line: 252, column: 8, text: 'waiting' },
+  /* 15 */ { kind: 'assign', file, line: 253, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 16 */ { kind: 'when', file, line: 151, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
+  /* 17 */ { kind: 'assign', file, line: 155, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 18 */ { kind: 'assign', file, line: 156, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 19 */ { kind: 'assign', file, line: 160, column: 5, text: 'bid := next', field: 'bid' },
+  /* 20 */ { kind: 'assign', file, line: 164, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 21 */ { kind: 'if', file, line: 177, column: 8, text: 'leftActive' },
+  /* 22 */ { kind: 'assign', file, line: 177, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
+  /* 23 */ { kind: 'when', file, line: 182, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 24 */ { kind: 'assign', file, line: 183, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 25 */ { kind: 'assign', file, line: 208, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 26 */ { kind: 'if', file, line: 209, column: 8, text: 'surveying' },
+  /* 27 */ { kind: 'if', file, line: 229, column: 8, text: 'bidValue() > 0' },
+  /* 28 */ { kind: 'when', file, line: 239, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {

@@ -246,7 +246,7 @@ export interface TicketWriterConfig {
   /** How often a grant is repeated to a Muster node, and to Pacemaker. */
   readonly nodeRefresh: number
   readonly pacemakerRefresh: number
-  /** How long an owner waits for a site that is shut down. */
+  /** How long an owner waits for a site that is shut down, before `SiteUnavailable` asks it to release the ticket. */
   readonly patience: number
 }
 
@@ -259,7 +259,7 @@ export interface TicketWriterState {
   /** The call in progress, and whether it is followed by a report. */
   readonly calling: TicketEntry | null
   readonly reporting: boolean
-  /** Whether the last write that succeeded was a grant. */
+  /** For status reports: whether the last write that succeeded was a grant. */
   readonly committed: boolean
   /** Whether the cluster has answered since this member started. */
   readonly reached: boolean

@@ -26,8 +26,8 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
  * replaces only those whose edits it includes. Late and repeated offers therefore need no sequence numbers, and a site that takes the
  * ticket over with an old copy cannot undo the edits that it missed.
  *
- * The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender emits `Publish`; the
- * receiver emits `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender ends with `Acknowledged`.
+ * The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender's host signals `Publish`;
+ * the receiver's signals `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender's ends with `Acknowledged`.
  *
  * Invariants: no edit is lost unless an operator forces it (`noEditLost`, in `ConfigTwoSites`, `ConfigThreeSites` and `ConfigForced`),
  * and copies go only from the owner to sites that accept them (`onlyOwnerSends`, `ownerKeepsItsCopy` and `optedIn`, in
@@ -57,7 +57,7 @@ export type Recall = Rec & {
 }
 
 /**
- * `owner` is the ticket's, as far as this member knows. `local` has just been read from the CIB.
+ * `owner` is the ticket's, as far as this member knows. `commanded`: an operator asked. `local` has just been read from the CIB.
  * (spec/ticket/config-replication.mu:35)
  */
 export type Publish = Rec & {
@@ -229,7 +229,7 @@ export function merged(a: SortedMap<Author, number>, b: SortedMap<Author, number
 
 export interface ConfigReplicaConfig {
   readonly sites: SortedSet<NodeId>
-  /** Unique to this process. The first one names the state folder. */
+  /** Unique to this process. The nonce of the first start is stored as the id of the state folder. */
   readonly nonce: string
 }
 

@@ -155,20 +155,20 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
     if (progress === 'Accepted') {
       state.errands = x.wrote(
         4,
-        put(state.errands, command, alter(valueAt(state.errands, command, '48:9'), { silences: -1 })),
+        put(state.errands, command, alter(valueAt(state.errands, command, '49:9'), { silences: -1 })),
       )
-      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '49:9'))
+      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '50:9'))
       break matched
     }
     if (progress === 'NotOwner') {
-      if (x.asked(5, !same(valueAt(state.errands, command, '51:22').owners, setOf<NodeId>([peer])))) {
+      if (x.asked(5, !same(valueAt(state.errands, command, '52:22').owners, setOf<NodeId>([peer])))) {
         state.errands = x.wrote(
           6,
           put(
             state.errands,
             command,
-            alter(valueAt(state.errands, command, '51:65'), {
-              owners: without(valueAt(state.errands, command, '52:9').owners, setOf<NodeId>([peer])),
+            alter(valueAt(state.errands, command, '52:65'), {
+              owners: without(valueAt(state.errands, command, '53:9').owners, setOf<NodeId>([peer])),
             }),
           ),
         )
@@ -206,7 +206,7 @@ function sendForward(x: ForwarderWork, command: Command, pending: Errand): void 
   x.arm(poll(command), config.timeout)
 }
 
-/** spec/ticket/forwarder.mu:68 */
+/** spec/ticket/forwarder.mu:69 */
 function finish(x: ForwarderWork, command: Command): void {
   const { state } = x
   state.errands = x.wrote(1, dropKeys(state.errands, setOf<Command>([command])))
@@ -229,13 +229,13 @@ const settings: Settings<ForwarderConfig> = {
 
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'outstanding[command] := pending', field: 'errands' },
-  /* 1 */ { kind: 'assign', file, line: 69, column: 5, text: 'outstanding := outstanding - { command }', field: 'errands' },
+  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'outstanding := outstanding - { command }', field: 'errands' },
   /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'pending.timeouts <= config.retries - 1' },
   /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'command in keys(outstanding) and peer in outstanding[command].owners', reason: 'no such command is outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 48, column: 9, text: 'outstanding[command].timeouts := -1', field: 'errands' },
-  /* 5 */ { kind: 'where', file, line: 51, column: 22, text: 'outstanding[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 51, column: 65, text: 'outstanding[command].owners := outstanding[command].owners - { peer }', field: 'errands' },
-  /* 7 */ { kind: 'if', file, line: 63, column: 12, text: 'command == ToRevoke' },
+  /* 4 */ { kind: 'assign', file, line: 49, column: 9, text: 'outstanding[command].timeouts := -1', field: 'errands' },
+  /* 5 */ { kind: 'where', file, line: 52, column: 22, text: 'outstanding[command].owners != { peer }' },
+  /* 6 */ { kind: 'assign', file, line: 52, column: 65, text: 'outstanding[command].owners := outstanding[command].owners - { peer }', field: 'errands' },
+  /* 7 */ { kind: 'if', file, line: 64, column: 12, text: 'command == ToRevoke' },
 ]
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {

@@ -207,7 +207,7 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
 }
 
 /**
- * A survey in progress could otherwise bring back a grant that is revoked meanwhile.
+ * The member's own grant ends the search. Otherwise a survey in progress could bring that grant back after a revoke.
  * (spec/ticket/site-status.mu:56)
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {

@@ -246,7 +246,7 @@ export interface TicketConfig {
   readonly rounds: number
   /** For `Registry`: the minimum delay before a site asks again for a ticket whose lease was about to end. */
   readonly recheck: number
-  /** Whether a cluster answers with `SiteReported`. */
+  /** Whether the site's cluster reports the stop of the ticket's resources (`SiteReported`). */
   readonly reports: boolean
   /** Whether the stack has `Candidacy` and `Forwarder`. */
   readonly assisted: boolean
@@ -302,7 +302,7 @@ export interface TicketState {
   /** An operator asserts, with `--immediate`, that no other site owns the ticket. */
   readonly forced: boolean
   /**
-   * `active` dates from before the start. The machine may have rebooted since, and then no resource is left to protect.
+   * `active` dates from before the start. The computer may have rebooted since, and then no resource is left to protect.
    */
   readonly unverified: boolean
   /** A shutdown waits for the resources to stop. */
@@ -733,15 +733,15 @@ function onStanding(
     x.arm(again, config.timeout)
   }
   if (x.asked(202, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:27:75', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
 
-/** spec/ticket/bidding.mu:43 */
+/** spec/ticket/bidding.mu:44 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(203, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:44:53', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
 
@@ -924,7 +924,10 @@ function onHold(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/site-grant.mu:49 */
+/**
+ * A member that knows of no owner and no revoke takes the grant as evidence that its site is the owner, and tries to reacquire it.
+ * (spec/ticket/site-grant.mu:50)
+ */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
   if (x.asked(233, state.phase === 'Init' && state.leader === null && !state.revoked)) {
@@ -940,11 +943,11 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     writeGrant(x, false)
   } else {
     state.granted = x.wrote(241, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:63:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:64:7'))
   }
 }
 
-/** spec/ticket/site-grant.mu:67 */
+/** spec/ticket/site-grant.mu:68 */
 function onInherited(x: TicketWork): void {
   writeGrant(x, false)
 }
@@ -1021,7 +1024,7 @@ function onMyIndex(
 }
 
 /**
- * An arbitrator starts no election, so a site that was cut off would never learn of a grant from it without asking.
+ * If only an arbitrator knows of a grant whose owner is gone, no election starts. A site that missed the grant must therefore ask.
  * (spec/ticket/status-exchange.mu:62)
  */
 function onInquiry(x: TicketWork): void {
@@ -1291,7 +1294,7 @@ function onVoteForInCandidate(
   }
 }
 
-/** spec/ticket/election.mu:152 */
+/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:153) */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
@@ -1302,7 +1305,7 @@ function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: Vo
   loseOwner(x, 'StepDown')
 }
 
-/** spec/ticket/election.mu:163 */
+/** spec/ticket/election.mu:164 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1364,17 +1367,17 @@ function onRejectedInCandidate(
         x.become(315, 'Follower')
         state.votedFor = x.wrote(316, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:197:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:198:9', 0))
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:164:5')
+    unmatched('spec/ticket/election.mu:165:5')
   }
 }
 
 /**
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:204)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:205)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
@@ -1383,13 +1386,13 @@ function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): 
     317,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
   )) return x.refuse(317)
-  if (!x.asked(318, x.left('spec/ticket/election.mu:207:10', expires) > 0)) return x.refuse(318) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:208:12'))
+  if (!x.asked(318, x.left('spec/ticket/election.mu:208:10', expires) > 0)) return x.refuse(318) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:209:12'))
   state.lastOwned = x.wrote(319, state.term)
   sendHeartbeat(x)
 }
 
-/** spec/ticket/election.mu:234 */
+/** spec/ticket/election.mu:235 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
   if (x.asked(320, !isSite(x))) {
@@ -1405,7 +1408,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '184:18'), 'spec/ticket/election.mu:248:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '184:18'), 'spec/ticket/election.mu:249:9'))
     }
     if (x.asked(325, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -1472,8 +1475,9 @@ function clearStoredState(x: TicketWork): void {
 }
 
 /**
- * Joins the protocol as a blank member. Without fencing, the member of another partition may have promised leases until it noticed
- * the split. A second `acquireAfter` covers that time. (spec/ticket/floating.mu:36)
+ * Joins the protocol as a blank member: one that may have forgotten a lease that it promised. Without fencing, the member of another
+ * partition may have promised leases until it noticed the split. A second `acquireAfter` covers that time.
+ * (spec/ticket/floating.mu:36)
  */
 function joinProtocol(x: TicketWork): void {
   const { config, state } = x
@@ -1511,15 +1515,15 @@ function leaveProtocol(x: TicketWork): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/bidding.mu:30 */
+/** spec/ticket/bidding.mu:31 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
 /**
- * Records the offer of a site, and releases the ticket for a fail-back. The site must claim the ticket in two rounds, so that a
- * brief contact does not move it. (spec/ticket/bidding.mu:34)
+ * Records the offer of a site, and releases the ticket for a fail-back. The site must ask in two heartbeat rounds, so that a
+ * brief contact does not move it. (spec/ticket/bidding.mu:35)
  */
 function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
@@ -1541,7 +1545,7 @@ function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void
     18,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '202:19'), 'spec/ticket/bidding.mu:39:5'))
+  x.arm(damping, delay(int(5 * config.expire, '202:19'), 'spec/ticket/bidding.mu:40:5'))
   release(x)
 }
 
@@ -2052,11 +2056,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/election.mu:215 */
+/** spec/ticket/election.mu:216 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:218:17', commit)
+  const waits = x.left('spec/ticket/election.mu:219:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -2073,7 +2077,7 @@ function win(x: TicketWork): void {
   state.committed = x.wrote(144, state.term)
   state.lastOwned = x.wrote(145, state.term)
   if (x.asked(146, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:228:19'))
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:229:19'))
   }
   x.arm(
     expires,
@@ -2082,14 +2086,14 @@ function win(x: TicketWork): void {
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:229:71'),
+                int(2 * config.expire, 'spec/ticket/election.mu:230:71'),
                 config.drift,
-                'spec/ticket/election.mu:229:71',
+                'spec/ticket/election.mu:230:71',
               ),
-            'spec/ticket/election.mu:229:55',
+            'spec/ticket/election.mu:230:55',
           )
         : config.expire,
-      'spec/ticket/election.mu:229:5',
+      'spec/ticket/election.mu:230:5',
     ),
   )
   sendHeartbeat(x)
@@ -2151,8 +2155,8 @@ function strict({ config }: TicketGiven): boolean {
 }
 
 /**
- * A heartbeat asks for a full lease, so a follower that misses the update still outlasts the owner. boothd's heartbeat carries only
- * the remainder of the old lease. (spec/ticket/registry-rules.mu:12)
+ * A heartbeat asks for a full lease, so a follower's lease outlasts the owner's even if it misses the update. boothd's heartbeat
+ * carries only the remainder of the old lease. (spec/ticket/registry-rules.mu:12)
  */
 function promisesFullLease(x: TicketGiven): boolean {
   return strict(x)
@@ -2414,8 +2418,8 @@ function isIdle({ state }: TicketReading): boolean {
 }
 
 /**
- * Whether no other site can hold a lease. A blank member may have promised one to a site that does not answer, so it does not count
- * towards the majority of a new owner. (spec/ticket/lease.mu:111)
+ * Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
+ * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu:111)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2445,7 +2449,7 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** The number of votes for this site. (spec/ticket/election.mu:161) */
+/** The number of votes for this site. (spec/ticket/election.mu:162) */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
@@ -2528,10 +2532,10 @@ const sites: readonly Site[] = [
   /* 12 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 39, column: 22, text: 'committed := -1', field: 'committed' },
   /* 13 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 41, column: 8, text: 'active' },
   /* 14 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 49, column: 5, text: 'become Init', field: 'phase' },
-  /* 15 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 35, column: 10, text: 'config.assisted and peer in config.sites', reason: 'bids are off, or the peer is not a site' },
-  /* 16 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 36, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 17 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 18 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 38, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
+  /* 15 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in config.sites', reason: 'bids are off, or the peer is not a site' },
+  /* 16 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 17 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 18 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
   /* 19 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
   /* 20 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
   /* 21 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
@@ -2653,13 +2657,13 @@ const sites: readonly Site[] = [
   /* 137 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 126, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
   /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 127, column: 5, text: 'become Follower', field: 'phase' },
   /* 139 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 129, column: 8, text: 'self in config.sites' },
-  /* 140 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 221, column: 8, text: 'votesOncePerTerm()' },
-  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 222, column: 5, text: 'become Leader', field: 'phase' },
-  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 224, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 225, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 226, column: 5, text: 'committed := term', field: 'committed' },
-  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 227, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 146 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 228, column: 8, text: 'not safe' },
+  /* 140 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 222, column: 8, text: 'votesOncePerTerm()' },
+  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 223, column: 5, text: 'become Leader', field: 'phase' },
+  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 225, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 226, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 227, column: 5, text: 'committed := term', field: 'committed' },
+  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 228, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 146 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 229, column: 8, text: 'not safe' },
   /* 147 */ { kind: 'assign', file, line: 319, column: 5, text: 'asked := Some(request)', field: 'asked' },
   /* 148 */ { kind: 'assign', file, line: 320, column: 5, text: 'acked := { self }', field: 'acked' },
   /* 149 */ { kind: 'assign', file, line: 321, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
@@ -2705,18 +2709,18 @@ const sites: readonly Site[] = [
   /* 189 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
   /* 190 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
   /* 191 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
-  /* 192 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 13, column: 5, text: 'offer := newOffer', field: 'offer' },
-  /* 193 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'value := bid', field: 'value' },
-  /* 194 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'willing := isWilling', field: 'willing' },
-  /* 195 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 196 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 17, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 197 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 19, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 198 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 22, column: 8, text: 'phase == Leader and not willing' },
-  /* 199 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 23, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
-  /* 200 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 25, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 201 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 26, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
-  /* 202 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
-  /* 203 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 44, column: 8, text: 'leader == None and not armed(retryTimeout)' },
+  /* 192 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 193 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
+  /* 194 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 195 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 196 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 197 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 198 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
+  /* 199 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 200 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 201 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
+  /* 202 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
+  /* 203 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
   /* 204 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
   /* 205 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
   /* 206 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
@@ -2746,15 +2750,15 @@ const sites: readonly Site[] = [
   /* 230 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
   /* 231 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
   /* 232 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
-  /* 233 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 50, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 234 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 51, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 235 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 236 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'committed := term', field: 'committed' },
-  /* 237 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 238 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 57, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
-  /* 239 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 58, column: 5, text: 'active := true', field: 'active' },
-  /* 240 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 59, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 241 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 62, column: 7, text: 'granted := true', field: 'granted' },
+  /* 233 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 234 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 235 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 236 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
+  /* 237 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 238 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 239 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
+  /* 240 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 241 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
   /* 242 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
   /* 243 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 16, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
   /* 244 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 30, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
@@ -2816,29 +2820,29 @@ const sites: readonly Site[] = [
   /* 300 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 140, column: 7, text: 'committed := term', field: 'committed' },
   /* 301 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 141, column: 7, text: 'become Follower', field: 'phase' },
   /* 302 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 143, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 303 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 153, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 304 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 165, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 305 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 168, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 306 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 171, column: 23, text: 'one == self' },
-  /* 307 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 308 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 177, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 309 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 180, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 310 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 183, column: 18, text: 'result == YouOutdated' },
-  /* 311 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 184, column: 9, text: 'become Init', field: 'phase' },
-  /* 312 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 186, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 313 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 188, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 314 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 190, column: 12, text: 'granted' },
-  /* 315 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 194, column: 9, text: 'become Follower', field: 'phase' },
-  /* 316 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 195, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 317 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 205, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 318 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 207, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 319 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 209, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 320 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 235, column: 8, text: 'not isSite()' },
-  /* 321 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 237, column: 15, text: 'isSilent()' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 239, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 243, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
-  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 10, text: 'immediate' },
-  /* 325 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 250, column: 10, text: 'phase != Candidate' },
+  /* 303 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 154, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 304 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 166, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 305 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 169, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 306 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 172, column: 23, text: 'one == self' },
+  /* 307 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 173, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 308 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 178, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 309 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 181, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 310 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 184, column: 18, text: 'result == YouOutdated' },
+  /* 311 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 185, column: 9, text: 'become Init', field: 'phase' },
+  /* 312 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 187, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 313 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 189, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 314 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 191, column: 12, text: 'granted' },
+  /* 315 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 195, column: 9, text: 'become Follower', field: 'phase' },
+  /* 316 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 196, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 317 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 206, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 318 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 208, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 319 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 210, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 320 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 236, column: 8, text: 'not isSite()' },
+  /* 321 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 238, column: 15, text: 'isSilent()' },
+  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 240, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 244, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
+  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 245, column: 10, text: 'immediate' },
+  /* 325 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 251, column: 10, text: 'phase != Candidate' },
   /* 326 */ { kind: 'if', file, line: 304, column: 8, text: '2 * mine() > size(members())' },
   /* 327 */ { kind: 'if', file, line: 308, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
   /* 328 */ { kind: 'assign', file, line: 309, column: 9, text: 'committed := term', field: 'committed' },

@@ -32,7 +32,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 /**
- * Replay protection for datagrams that are encrypted and authenticated (*sealed*, as in AEAD interfaces). The machine decides when to
+ * Replay protection for datagrams that are encrypted and authenticated (`Sealed`, as in AEAD interfaces). The machine decides when to
  * challenge a peer and which datagrams to admit. The host does the cryptography, and passes in the authenticated content of each
  * datagram: a `Hello` of the handshake, or `Data`.
  *
@@ -41,7 +41,7 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
  * 1. At process start a node draws a random session number.
  * 2. The first `Outgoing` for a peer sends a `Hello` with a random challenge. The peer answers it and adds its own challenge.
  * 3. A correct answer proves the peer's session (`SessionProved`). The protocol needs no clocks.
- * 4. Data is then sealed for both session numbers and a counter. The receiver checks the counter against a sliding window.
+ * 4. Data is then encrypted for both session numbers and a counter. The receiver checks the counter against a sliding window.
  *
  * Invariants, checked in `Envelope2`, `Envelope2Reboot`, `Envelope2Rekey` and `Envelope3` (totem/models/envelope):
  *
@@ -132,7 +132,10 @@ export type Greet = Rec & {
   readonly answer: string | null
 }
 
-/** Output: the host must seal the outgoing data with these values. (spec/totem/envelope.mu:47) */
+/**
+ * Output: the host must encrypt and authenticate the outgoing data with these values.
+ * (spec/totem/envelope.mu:47)
+ */
 export type Seal = Rec & { readonly kind: 'Seal'; readonly of: Sealed }
 
 /** spec/totem/envelope.mu:48 */

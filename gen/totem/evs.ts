@@ -197,9 +197,11 @@ export interface EvsState {
    * The sequence number of the last ring that this node committed to. It keeps a restarted node from creating a ring id twice.
    */
   readonly stored: number
+  /** The ring that this node last committed to, whether or not it was installed. */
   readonly ring: Ring
   /** The last installed ring. It and `members` are kept through any number of interrupted membership changes. */
   readonly oldRing: Ring
+  /** Commit has copied `ring` to `oldRing`, and must not do so again before a ring is installed. */
   readonly oldSaved: boolean
   readonly members: SortedSet<NodeId>
   /** The highest ring sequence number that this node has seen. */
@@ -245,11 +247,14 @@ export interface EvsState {
   /** The nodes whose join had the same `proc` and `failed` as this node. */
   readonly consensus: SortedSet<NodeId>
   readonly joining: List<NodeId>
-  /** The values of `aru` and `high` when this node left the old ring. */
+  /**
+   * The values of `aru` and `high` when this node left the old ring, and whether it has all of that ring's messages.
+   */
   readonly oldAru: number
   readonly oldHigh: number
   readonly received: boolean
   readonly entries: List<Entry>
+  /** This node, as representative, has sent the new ring's first regular token. */
   readonly originated: boolean
   /**
    * The new ring's messages, which Recovery keeps apart from `store`, and the old ring's messages that are still to be
@@ -514,23 +519,23 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
 
 /**
  * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
- * one. (spec/totem/evs.mu:173)
+ * one. (spec/totem/evs.mu:176)
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '174:34') }))
-  state.heardSeq = x.wrote(122, int(state.stored + 1, '175:23'))
+  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '177:34') }))
+  state.heardSeq = x.wrote(122, int(state.stored + 1, '178:23'))
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:181 */
+/** spec/totem/evs.mu:184 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
   if (!x.asked(123, same(token.ring, state.ring))) return x.refuse(123) // a token of another ring
   if (!x.asked(124, token.hop > state.myHop)) return x.refuse(124) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(125, int(token.seq - state.aru, '186:10') < 16384)) return x.refuse(125)
+  if (!x.asked(125, int(token.seq - state.aru, '189:10') < 16384)) return x.refuse(125)
   const before2 = state.lastAru
   state.lastAru = x.wrote(126, token.aru)
   if (x.asked(127, state.phase === 'Operational')) {
@@ -549,7 +554,7 @@ function onToken(x: EvsWork, token: Token): void {
   for (const seq of resent.items) {
     retransmit(x, seq)
   }
-  allowed = int(allowed - size(resent), '202:16')
+  allowed = int(allowed - size(resent), '205:16')
   const others = new List<Missing>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
@@ -560,23 +565,23 @@ function onToken(x: EvsWork, token: Token): void {
   }
   if (x.asked(
     131,
-    int(int(int(state.released + 16384, '208:8') - allowed, '208:8') - config.window, '208:8') < t.seq,
+    int(int(int(state.released + 16384, '211:8') - allowed, '211:8') - config.window, '211:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '210:17')
+  const total = int(size(resent) + sent, '213:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '212:12'),
-    fcc: Math.max(int(int(t.fcc + total, '213:16') - state.sentLast, '213:16'), 0),
-    backlog: Math.max(int(int(t.backlog + queued, '214:20') - state.waitedLast, '214:20'), 0),
+    seq: int(t.seq + sent, '215:12'),
+    fcc: Math.max(int(int(t.fcc + total, '216:16') - state.sentLast, '216:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '217:20') - state.waitedLast, '217:20'), 0),
   })
   state.sentLast = x.wrote(132, total)
   state.waitedLast = x.wrote(133, queued)
   if (x.asked(134, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '221:62') : 0)
+  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '224:62') : 0)
   if (x.asked(136, state.stuck > config.failToReceive && t.aruBy === self)) {
     state.gaveUp = x.wrote(137, true)
     state.failed = x.wrote(138, union(state.failed, setOf<NodeId>([self])))
@@ -586,7 +591,7 @@ function onToken(x: EvsWork, token: Token): void {
     enterGather(x, 'FailedToReceive')
   } else {
     state.myHop = x.wrote(140, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '230:26') })
+    t = alter(t, { hop: int(t.hop + 1, '233:26') })
     if (x.asked(141, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
@@ -606,19 +611,19 @@ function onToken(x: EvsWork, token: Token): void {
   }
 }
 
-/** spec/totem/evs.mu:356 */
+/** spec/totem/evs.mu:359 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:359 */
+/** spec/totem/evs.mu:362 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:365 */
+/** spec/totem/evs.mu:368 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(146, same(theirs, state.ring))) return x.refuse(146) // it belongs to another ring
@@ -629,7 +634,7 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   }
 }
 
-/** spec/totem/evs.mu:373 */
+/** spec/totem/evs.mu:376 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
@@ -877,7 +882,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 
 /**
  * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:387)
+ * (spec/totem/evs.mu:390)
  */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
@@ -895,12 +900,12 @@ function onLeave(x: EvsWork): void {
 
 /**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:244)
+ * (spec/totem/evs.mu:247)
  */
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '246:24'), int(config.seqnoUnchanged + 1, '246:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '249:24'), int(config.seqnoUnchanged + 1, '249:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -915,7 +920,7 @@ function detectIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:267)
+ * (spec/totem/evs.mu:270)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -925,26 +930,26 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:274 */
+/** spec/totem/evs.mu:277 */
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '275:39') : valueAt(state.store, seq, '275:63')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '278:39') : valueAt(state.store, seq, '278:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
- * Appends this node's retransmission requests to the token's. It waits `missCount` visits, since a message may only be late.
- * (spec/totem/evs.mu:280)
+ * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
+ * (spec/totem/evs.mu:283)
  */
 function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '282:28'), last2, '282:28').items.filter(s => !hasMessage(x, s))) {
+  for (const seq of range(int(state.aru + 1, '285:28'), last2, '285:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '284:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '287:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '285:12') >= config.missCount &&
+        valueAt(state.missed, seq, '288:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -954,16 +959,16 @@ function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:294) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:297) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '299:14')
+    seq = int(seq + 1, '302:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '301:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '304:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -986,13 +991,13 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:319 */
+/** spec/totem/evs.mu:322 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '321:36'))); turn++) {
-    round(turn, 20000, '321:5')
-    at2 = int(at2 + 1, '321:65')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '324:36'))); turn++) {
+    round(turn, 20000, '324:5')
+    at2 = int(at2 + 1, '324:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1000,7 +1005,7 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:327)
+ * (spec/totem/evs.mu:330)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1018,13 +1023,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '341:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '344:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '343:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '346:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1032,7 +1037,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:348 */
+/** spec/totem/evs.mu:351 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1296,8 +1301,8 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
         i => [
-          itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:23:37'),
-          itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:23:49'),
+          itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:24:37'),
+          itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:24:49'),
         ] as const
       ),
     ),
@@ -1306,7 +1311,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   if (x.asked(90, ours.values.some(e2 => !e2.received))) {
     const low = min(
       concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)),
-      'spec/totem/evs/recovery.mu:25:17',
+      'spec/totem/evs/recovery.mu:26:17',
     )
     state.owed = x.wrote(
       91,
@@ -1328,7 +1333,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
     99,
     Forming$({
       kind: 'Forming',
-      token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:35:36') }),
+      token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:36:36') }),
       next: ringSuccessor(state.joining, self),
     }),
   )
@@ -1340,7 +1345,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
 /**
  * Installs the ring. Extended virtual synchrony prescribes this order of delivery: the remaining messages of the old regular
  * configuration, the transitional configuration, the messages that only its members can deliver, the new regular configuration.
- * (spec/totem/evs/recovery.mu:43)
+ * (spec/totem/evs/recovery.mu:44)
  */
 function enterOperational(x: EvsWork): void {
   const { state } = x
@@ -1377,11 +1382,11 @@ function enterOperational(x: EvsWork): void {
         List.of<number>(state.safeUpTo),
         new List<number>(
           indices(state.entries).items.filter(
-            i => has(transitional, itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:60:88'))
-          ).map(i => itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:60:35').delivered),
+            i => has(transitional, itemAt(state.joining, i, 'spec/totem/evs/recovery.mu:61:88'))
+          ).map(i => itemAt(state.entries, i, 'spec/totem/evs/recovery.mu:61:35').delivered),
         ),
       ),
-      'spec/totem/evs/recovery.mu:60:17',
+      'spec/totem/evs/recovery.mu:61:17',
     ),
   )
   deliver(x)
@@ -1389,7 +1394,7 @@ function enterOperational(x: EvsWork): void {
   state.waiting = x.wrote(103, true)
   let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
-    gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:68:25')
+    gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:69:25')
     state.delivered = x.wrote(104, s3)
     if (x.asked(105, has(transitional, m3.from) || !gap)) {
       deliverMessage(x, m3)
@@ -1409,39 +1414,39 @@ function enterOperational(x: EvsWork): void {
   state.high = x.wrote(116, top)
   state.delivered = x.wrote(
     117,
-    max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:85:18'),
+    max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:86:18'),
   )
   state.released = x.wrote(118, state.delivered)
   state.safeUpTo = x.wrote(119, 0)
   state.lastAru = x.wrote(120, 0)
 }
 
-/** Returns the members that the next ring would have. (spec/totem/evs.mu:167) */
+/** Returns the members that the next ring would have. (spec/totem/evs.mu:170) */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:168 */
+/** spec/totem/evs.mu:171 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:169 */
+/** spec/totem/evs.mu:172 */
 function hasMessage({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:258)
+ * (spec/totem/evs.mu:261)
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '259:44')), 0)
-  const all = int(int(token.backlog + queued, '260:15') - state.waitedLast, '260:15')
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '262:44')), 0)
+  const all = int(int(token.backlog + queued, '263:15') - state.waitedLast, '263:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '262:17'), all, '262:17')
+  const share = div(int(config.window * state.waitedLast, '265:17'), all, '265:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
@@ -1522,44 +1527,44 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 245, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 246, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 247, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 249, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 253, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 254, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 269, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 270, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 271, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 283, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 284, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 285, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 301, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 302, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 302, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 302, column: 63, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 306, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 307, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 308, column: 15, text: 'awaitingSync' },
-  /* 19 */ { kind: 'assign', file, line: 309, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 311, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 314, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 314, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 321, column: 11, text: 'at < high and hasMessage(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 322, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 323, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 329, column: 8, text: 'retransQueue != []' },
-  /* 27 */ { kind: 'if', file, line: 330, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 332, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 334, column: 15, text: 't.moreOld and hasSetMoreOld' },
-  /* 30 */ { kind: 'assign', file, line: 336, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 340, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 340, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 341, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 342, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 342, column: 54, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 343, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 344, column: 8, text: 'rotations == 2' },
+  /* 0 */ { kind: 'if', file, line: 248, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 249, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 250, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 252, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 256, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 272, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 273, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 274, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 286, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 287, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 288, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 304, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 305, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 305, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 305, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 309, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 310, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 311, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 312, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 314, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 317, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 317, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 324, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 325, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 326, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 332, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 333, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 335, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 337, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 339, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 343, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 343, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 344, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 345, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 345, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 346, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 347, column: 8, text: 'rotations == 2' },
   /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 41, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
   /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 42, column: 7, text: 'store[m.seq] := m', field: 'store' },
   /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
@@ -1606,73 +1611,73 @@ const sites: readonly Site[] = [
   /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 34, column: 5, text: 'sentLast := 0', field: 'sentLast' },
   /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 35, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
   /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 17, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'received := hadReceived', field: 'received' },
-  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 90 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 24, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 26, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 28, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
-  /* 93 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'high := 0', field: 'high' },
-  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'aruStalls := 0', field: 'stuck' },
-  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
-  /* 100 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 52, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 58, column: 5, text: 'store := old', field: 'store' },
-  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 60, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
-  /* 103 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 63, column: 5, text: 'awaitingSync := true', field: 'waiting' },
-  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 69, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 105 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 70, column: 10, text: 'm.from in transitional or not gap' },
-  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 72, column: 5, text: 'become Operational', field: 'phase' },
-  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'joining := list', field: 'joining' },
-  /* 108 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'proc := members', field: 'proc' },
-  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
-  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 82, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'high := top', field: 'high' },
-  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'released := delivered', field: 'released' },
-  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 121 */ { kind: 'assign', file, line: 174, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 122 */ { kind: 'assign', file, line: 175, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
-  /* 123 */ { kind: 'when', file, line: 183, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 124 */ { kind: 'when', file, line: 184, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 125 */ { kind: 'when', file, line: 186, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 126 */ { kind: 'assign', file, line: 188, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 127 */ { kind: 'if', file, line: 191, column: 8, text: 'phase == Operational' },
-  /* 128 */ { kind: 'assign', file, line: 192, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 129 */ { kind: 'if', file, line: 206, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 130 */ { kind: 'assign', file, line: 206, column: 86, text: 'held := false', field: 'held' },
-  /* 131 */ { kind: 'if', file, line: 208, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 132 */ { kind: 'assign', file, line: 216, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 133 */ { kind: 'assign', file, line: 217, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
-  /* 134 */ { kind: 'if', file, line: 218, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 135 */ { kind: 'assign', file, line: 221, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
-  /* 136 */ { kind: 'if', file, line: 222, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
-  /* 137 */ { kind: 'assign', file, line: 223, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
-  /* 138 */ { kind: 'assign', file, line: 224, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 139 */ { kind: 'if', file, line: 226, column: 10, text: 'phase == Recovery' },
-  /* 140 */ { kind: 'assign', file, line: 229, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 141 */ { kind: 'if', file, line: 231, column: 10, text: 'phase == Recovery' },
-  /* 142 */ { kind: 'assign', file, line: 232, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 143 */ { kind: 'if', file, line: 234, column: 10, text: 'not holds' },
-  /* 144 */ { kind: 'if', file, line: 235, column: 10, text: 'phase == Operational' },
-  /* 145 */ { kind: 'if', file, line: 238, column: 10, text: 'holds' },
-  /* 146 */ { kind: 'when', file, line: 366, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 147 */ { kind: 'assign', file, line: 367, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 148 */ { kind: 'if', file, line: 368, column: 8, text: 'isRep()' },
-  /* 149 */ { kind: 'when', file, line: 374, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 150 */ { kind: 'assign', file, line: 375, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
+  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
+  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'received := hadReceived', field: 'received' },
+  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 90 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 25, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
+  /* 93 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'high := 0', field: 'high' },
+  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'aruStalls := 0', field: 'stuck' },
+  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 36, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
+  /* 100 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 53, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 59, column: 5, text: 'store := old', field: 'store' },
+  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 61, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
+  /* 103 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 64, column: 5, text: 'awaitingSync := true', field: 'waiting' },
+  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 105 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 71, column: 10, text: 'm.from in transitional or not gap' },
+  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'become Operational', field: 'phase' },
+  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'joining := list', field: 'joining' },
+  /* 108 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'proc := members', field: 'proc' },
+  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
+  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'high := top', field: 'high' },
+  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
+  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 121 */ { kind: 'assign', file, line: 177, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 122 */ { kind: 'assign', file, line: 178, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 123 */ { kind: 'when', file, line: 186, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 124 */ { kind: 'when', file, line: 187, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 125 */ { kind: 'when', file, line: 189, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 126 */ { kind: 'assign', file, line: 191, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 127 */ { kind: 'if', file, line: 194, column: 8, text: 'phase == Operational' },
+  /* 128 */ { kind: 'assign', file, line: 195, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 129 */ { kind: 'if', file, line: 209, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 130 */ { kind: 'assign', file, line: 209, column: 86, text: 'held := false', field: 'held' },
+  /* 131 */ { kind: 'if', file, line: 211, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 132 */ { kind: 'assign', file, line: 219, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 133 */ { kind: 'assign', file, line: 220, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 134 */ { kind: 'if', file, line: 221, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 135 */ { kind: 'assign', file, line: 224, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 136 */ { kind: 'if', file, line: 225, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 137 */ { kind: 'assign', file, line: 226, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 138 */ { kind: 'assign', file, line: 227, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 139 */ { kind: 'if', file, line: 229, column: 10, text: 'phase == Recovery' },
+  /* 140 */ { kind: 'assign', file, line: 232, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 141 */ { kind: 'if', file, line: 234, column: 10, text: 'phase == Recovery' },
+  /* 142 */ { kind: 'assign', file, line: 235, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 143 */ { kind: 'if', file, line: 237, column: 10, text: 'not holds' },
+  /* 144 */ { kind: 'if', file, line: 238, column: 10, text: 'phase == Operational' },
+  /* 145 */ { kind: 'if', file, line: 241, column: 10, text: 'holds' },
+  /* 146 */ { kind: 'when', file, line: 369, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 147 */ { kind: 'assign', file, line: 370, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 148 */ { kind: 'if', file, line: 371, column: 8, text: 'isRep()' },
+  /* 149 */ { kind: 'when', file, line: 377, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 150 */ { kind: 'assign', file, line: 378, column: 5, text: 'unchanged := 0', field: 'unchanged' },
   /* 151 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
   /* 152 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
   /* 153 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },

@@ -68,7 +68,7 @@ export type Speak = Rec & { readonly kind: 'Speak' }
 export type Activate = Rec & { readonly kind: 'Activate'; readonly service: number }
 
 /**
- * Down: on this ring, the service's turn must not end before its `Release`. A service may emit this before or during its turn.
+ * Down: on this ring, the service's turn must not end before its `Release`. It has effect only until the service has handled `Turn`.
  * (spec/totem/sync.mu:25)
  */
 export type Hold = Rec & { readonly kind: 'Hold'; readonly service: number }
@@ -123,6 +123,7 @@ const Turn$ = maker<Turn>('kind', 'service')
 export type SyncPhase = 'Idle' | 'Building' | 'Turning'
 
 export interface SyncConfig {
+  /** The ids of this node's services, as in corosync: 2 is CPG, and 5 is votequorum. */
   readonly services: SortedSet<number>
 }
 
@@ -211,7 +212,7 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/sync.mu:52 */
+/** spec/totem/sync.mu:53 */
 function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   x.become(3, 'Building')
@@ -225,7 +226,7 @@ function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): voi
   }))
 }
 
-/** spec/totem/sync.mu:61 */
+/** spec/totem/sync.mu:62 */
 function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { config, state } = x
   if (!x.asked(8, payload.kind === 'ServiceBuild')) return x.refuse(8) // no service has its turn yet
@@ -245,7 +246,7 @@ function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): voi
   } else {}
 }
 
-/** spec/totem/sync.mu:72 */
+/** spec/totem/sync.mu:73 */
 function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (!x.asked(14, payload.kind === 'Barrier')) return x.refuse(14) // of a service
@@ -255,37 +256,37 @@ function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void
     state.done = x.wrote(16, union(state.done, setOf<NodeId>([peer])))
     // some members have not reached the barrier
     if (!x.asked(17, subset(state.members, state.done))) return x.refuse(17)
-    x.emit(Activate$({ kind: 'Activate', service: itemAt(state.turns, 0, '77:28') }))
+    x.emit(Activate$({ kind: 'Activate', service: itemAt(state.turns, 0, '78:28') }))
     state.turns = x.wrote(18, drop(state.turns, 1))
     next(x)
   } else {}
 }
 
-/** The barrier is queued after the service's own messages. (spec/totem/sync.mu:95) */
+/** The barrier is queued after the service's own messages. (spec/totem/sync.mu:96) */
 function onSaid(x: SyncWork): void {
   const { state } = x
   // the service is not done yet
-  if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '96:10')))) return x.refuse(19)
+  if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '97:10')))) return x.refuse(19)
   x.emit(Multicast$({ kind: 'Multicast', payload: Barrier$({ kind: 'Barrier', ring: state.ring }) }))
 }
 
-/** spec/totem/sync.mu:101 */
+/** spec/totem/sync.mu:102 */
 function onHold(x: SyncWork, { service }: Hold): void {
   const { state } = x
   state.held = x.wrote(20, union(state.held, setOf<number>([service])))
 }
 
-/** spec/totem/sync.mu:102 */
+/** spec/totem/sync.mu:103 */
 function onRelease(x: SyncWork, { service }: Release): void {
   const { state } = x
   if (!x.asked(21, has(state.held, service))) return x.refuse(21) // the service is not held
   state.held = x.wrote(22, without(state.held, setOf<number>([service])))
-  if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '106:24') === service)) {
+  if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '107:24') === service)) {
     x.emit(Said$({ kind: 'Said' }))
   }
 }
 
-/** spec/totem/sync.mu:83 */
+/** spec/totem/sync.mu:84 */
 function next(x: SyncWork): void {
   const { state } = x
   state.done = x.wrote(0, emptySet<NodeId>())
@@ -293,7 +294,7 @@ function next(x: SyncWork): void {
     x.become(2, 'Idle')
     x.emit(SyncDone$({ kind: 'SyncDone', ring: state.ring }))
   } else {
-    x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '89:26') }))
+    x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '90:26') }))
     x.emit(Said$({ kind: 'Said' }))
   }
 }
@@ -309,30 +310,30 @@ const settings: Settings<SyncConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 84, column: 5, text: 'done := {}', field: 'done' },
-  /* 1 */ { kind: 'if', file, line: 85, column: 8, text: 'turns == []' },
-  /* 2 */ { kind: 'assign', file, line: 86, column: 7, text: 'become Idle', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 53, column: 5, text: 'become Building', field: 'phase' },
-  /* 4 */ { kind: 'assign', file, line: 54, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 5 */ { kind: 'assign', file, line: 55, column: 5, text: 'members := all', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 56, column: 5, text: 'built := {}', field: 'built' },
-  /* 7 */ { kind: 'assign', file, line: 57, column: 5, text: 'held := {}', field: 'held' },
-  /* 8 */ { kind: 'when', file, line: 62, column: 10, text: 'payload is ServiceBuild(theirs, services)', reason: 'no service has its turn yet' },
-  /* 9 */ { kind: 'when', file, line: 63, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 10 */ { kind: 'assign', file, line: 64, column: 5, text: 'built[peer] := services', field: 'built' },
-  /* 11 */ { kind: 'when', file, line: 65, column: 10, text: 'members subset keys(built)', reason: 'some members have not reported their services' },
-  /* 12 */ { kind: 'assign', file, line: 68, column: 5, text: 'become Turning', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 69, column: 5, text: 'turns := toList(all)', field: 'turns' },
-  /* 14 */ { kind: 'when', file, line: 73, column: 10, text: 'payload is Barrier(theirs)', reason: 'of a service' },
-  /* 15 */ { kind: 'when', file, line: 74, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 16 */ { kind: 'assign', file, line: 75, column: 5, text: 'done := done + { peer }', field: 'done' },
-  /* 17 */ { kind: 'when', file, line: 76, column: 10, text: 'members subset done', reason: 'some members have not reached the barrier' },
-  /* 18 */ { kind: 'assign', file, line: 78, column: 5, text: 'turns := drop(turns, 1)', field: 'turns' },
-  /* 19 */ { kind: 'when', file, line: 96, column: 10, text: 'turns[0] not in held', reason: 'the service is not done yet' },
-  /* 20 */ { kind: 'assign', file, line: 101, column: 22, text: 'held := held + { service }', field: 'held' },
-  /* 21 */ { kind: 'when', file, line: 103, column: 10, text: 'service in held', reason: 'the service is not held' },
-  /* 22 */ { kind: 'assign', file, line: 104, column: 5, text: 'held := held - { service }', field: 'held' },
-  /* 23 */ { kind: 'if', file, line: 106, column: 8, text: 'turns != [] and turns[0] == service' },
+  /* 0 */ { kind: 'assign', file, line: 85, column: 5, text: 'done := {}', field: 'done' },
+  /* 1 */ { kind: 'if', file, line: 86, column: 8, text: 'turns == []' },
+  /* 2 */ { kind: 'assign', file, line: 87, column: 7, text: 'become Idle', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 54, column: 5, text: 'become Building', field: 'phase' },
+  /* 4 */ { kind: 'assign', file, line: 55, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 5 */ { kind: 'assign', file, line: 56, column: 5, text: 'members := all', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'built := {}', field: 'built' },
+  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'held := {}', field: 'held' },
+  /* 8 */ { kind: 'when', file, line: 63, column: 10, text: 'payload is ServiceBuild(theirs, services)', reason: 'no service has its turn yet' },
+  /* 9 */ { kind: 'when', file, line: 64, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 10 */ { kind: 'assign', file, line: 65, column: 5, text: 'built[peer] := services', field: 'built' },
+  /* 11 */ { kind: 'when', file, line: 66, column: 10, text: 'members subset keys(built)', reason: 'some members have not reported their services' },
+  /* 12 */ { kind: 'assign', file, line: 69, column: 5, text: 'become Turning', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 70, column: 5, text: 'turns := toList(all)', field: 'turns' },
+  /* 14 */ { kind: 'when', file, line: 74, column: 10, text: 'payload is Barrier(theirs)', reason: 'of a service' },
+  /* 15 */ { kind: 'when', file, line: 75, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 16 */ { kind: 'assign', file, line: 76, column: 5, text: 'done := done + { peer }', field: 'done' },
+  /* 17 */ { kind: 'when', file, line: 77, column: 10, text: 'members subset done', reason: 'some members have not reached the barrier' },
+  /* 18 */ { kind: 'assign', file, line: 79, column: 5, text: 'turns := drop(turns, 1)', field: 'turns' },
+  /* 19 */ { kind: 'when', file, line: 97, column: 10, text: 'turns[0] not in held', reason: 'the service is not done yet' },
+  /* 20 */ { kind: 'assign', file, line: 102, column: 22, text: 'held := held + { service }', field: 'held' },
+  /* 21 */ { kind: 'when', file, line: 104, column: 10, text: 'service in held', reason: 'the service is not held' },
+  /* 22 */ { kind: 'assign', file, line: 105, column: 5, text: 'held := held - { service }', field: 'held' },
+  /* 23 */ { kind: 'if', file, line: 107, column: 8, text: 'turns != [] and turns[0] == service' },
 ]
 
 const rules: Rules<SyncConfig, SyncState> = {

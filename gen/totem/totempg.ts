@@ -192,7 +192,9 @@ export interface TotempgConfig {
 export interface TotempgState {
   /** The number of the last packet that ended in an incomplete message: 1 to 255. */
   readonly fragment: number
-  /** The partly received messages, by sender. Those received during service synchronisation are kept separately. */
+  /**
+   * The partly received messages, by sender (the open packet is `last`). Those received during synchronisation are kept separately.
+   */
   readonly open: SortedMap<NodeId, Assembly>
   readonly openThen: SortedMap<NodeId, Assembly>
   readonly synchronising: boolean
@@ -396,7 +398,8 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 
 /**
  * Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
- * the sender's next packets too, until one has a `goesOn` of at most 1. (spec/totem/totempg.mu:128)
+ * the sender's next packets too, up to one whose `goesOn` is at most 1 (corosync's rule). A packet that continues nothing is accepted.
+ * (spec/totem/totempg.mu:128)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x

@@ -229,11 +229,15 @@ export interface VotequorumConfig {
   readonly waitForAll: boolean | null
   readonly tieBreaker: TieBreaker
   readonly lastManStanding: boolean
+  /** quorum.last_man_standing_window. */
   readonly window: number
   readonly allowDownscale: boolean
   readonly expectedVotesTracking: boolean
   readonly device: Device | null
   readonly promises: Promises
+  /**
+   * Selects when the node sends its `NodeInfo` on a new ring. With `Synchronised` it waits for the turn of votequorum, service 5.
+   */
   readonly speaking: Speaking
   /** For models: assumes that a registered device always polls in time. */
   readonly steadyDevice: boolean
@@ -252,6 +256,7 @@ export interface VotequorumState {
   readonly previous: SortedSet<NodeId>
   readonly quorum: number
   readonly quorate: boolean
+  /** wait_for_all withholds quorum until all expected votes are present. */
   readonly waiting: boolean
   /** With a tie-breaker, the lowest and the highest member when the votes last reached quorum. */
   readonly lowest: NodeId | null
@@ -260,16 +265,20 @@ export interface VotequorumState {
   readonly standing: boolean
   /** The expected votes as last configured. allow_downscale does not go below them. */
   readonly floor: number
-  /** True between the installation of a ring and its activation. */
+  /**
+   * True between the installation of a ring and its activation. Without `Sync`, `heard` holds the members whose `NodeInfo` has arrived.
+   */
   readonly syncing: boolean
   readonly heard: SortedSet<NodeId>
   /**
    * While `syncing`, the final state of the last active ring. `concluded` is only copied and emitted, never passed through a
-   * function. That keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+   * function. That keeps it and `ring` outside the cone of influence, so the model checker can drop both from its states.
    */
   readonly concluded: RingQuorum
   readonly concludedVotes: VoteCount | null
-  /** The state of the quorum device. A reload with conflicting options clears `operable`. */
+  /**
+   * The state of the quorum device. `registering` is the name of a pending registration. A conflicting reload clears `operable`.
+   */
   readonly deviceVotes: number
   readonly deviceName: string | null
   readonly registering: string | null
@@ -386,7 +395,7 @@ function react(name: string): Reaction<VotequorumWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/votequorum.mu:282 */
+/** spec/votequorum/votequorum.mu:285 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(66, config.promises === 'Corosync31')) {
@@ -397,7 +406,7 @@ function onStart(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '285:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
+      alter(valueAt(state.known, self, '288:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
     ),
   )
   state.floor = x.wrote(69, mine(x).expected)
@@ -406,7 +415,7 @@ function onStart(x: VotequorumWork): void {
 
 /**
  * A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`.
- * (spec/votequorum/votequorum.mu:291)
+ * (spec/votequorum/votequorum.mu:294)
  */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
@@ -457,26 +466,26 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   }
 }
 
-/** spec/votequorum/votequorum.mu:316 */
+/** spec/votequorum/votequorum.mu:319 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
   if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // this node does not wait for Speak
   sendSyncMessages(x)
 }
 
-/** spec/votequorum/votequorum.mu:320 */
+/** spec/votequorum/votequorum.mu:323 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
   if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
   sendSyncMessages(x)
 }
 
-/** spec/votequorum/votequorum.mu:324 */
+/** spec/votequorum/votequorum.mu:327 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
   if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum/votequorum.mu:366 */
+/** spec/votequorum/votequorum.mu:369 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
@@ -630,7 +639,7 @@ function onShutDown(x: VotequorumWork): void {
 
 /**
  * last_man_standing_window has expired. The expected votes fall to the number of members.
- * (spec/votequorum/votequorum.mu:422)
+ * (spec/votequorum/votequorum.mu:425)
  */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
@@ -638,7 +647,7 @@ function onShrink(x: VotequorumWork): void {
   recount(x, true, true)
 }
 
-/** All nodes share one device name: the first that is registered. (spec/votequorum/device.mu:35) */
+/** All nodes share one device name: the first that is registered. (spec/votequorum/device.mu:36) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -659,7 +668,7 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum/device.mu:66 */
+/** spec/votequorum/device.mu:67 */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
@@ -673,7 +682,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, 'spec/votequorum/device.mu:71:5'), {
+      alter(valueAt(state.known, self, 'spec/votequorum/device.mu:72:5'), {
         flags: without(mine(x).flags, deviceFlags),
       }),
     ),
@@ -686,7 +695,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   endDeviceWait(x)
 }
 
-/** spec/votequorum/device.mu:81 */
+/** spec/votequorum/device.mu:82 */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
@@ -699,7 +708,7 @@ function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): vo
 
 /**
  * A poll counts only if it names the current ring, which shows that the device has seen this membership.
- * (spec/votequorum/device.mu:90)
+ * (spec/votequorum/device.mu:91)
  */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
@@ -719,7 +728,7 @@ function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs 
   endDeviceWait(x)
 }
 
-/** spec/votequorum/device.mu:112 */
+/** spec/votequorum/device.mu:113 */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
@@ -733,7 +742,7 @@ function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterW
   state.masterWins = x.wrote(118, allowed)
 }
 
-/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/device.mu:123) */
+/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/device.mu:124) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
   if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // the device is not alive
@@ -742,7 +751,7 @@ function onPoll(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, 'spec/votequorum/device.mu:125:5'), {
+      alter(valueAt(state.known, self, 'spec/votequorum/device.mu:126:5'), {
         flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote),
       }),
     ),
@@ -751,7 +760,10 @@ function onPoll(x: VotequorumWork): void {
   endDeviceWait(x)
 }
 
-/** spec/votequorum/status.mu:6 */
+/**
+ * During a synchronisation, the votes are those of the last activated ring (`concludedVotes`), and `undecided` is the new ring.
+ * (spec/votequorum/status.mu:7)
+ */
 function onGetQuorum(x: VotequorumWork): void {
   const { state } = x
   report(x)
@@ -763,12 +775,12 @@ function onGetQuorum(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/status.mu:15 */
+/** spec/votequorum/status.mu:16 */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
   if (x.asked(121, isKnown(x, node))) {
-    reportInfo(x, node, get(state.known, node) ?? valueAt(state.departed, node, 'spec/votequorum/status.mu:18:44'))
+    reportInfo(x, node, get(state.known, node) ?? valueAt(state.departed, node, 'spec/votequorum/status.mu:19:44'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
   }
@@ -776,13 +788,13 @@ function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
 
 /**
  * Recomputes quorum after a change of votes, members or expected votes. With `byCount`, the expected votes become the number of
- * voters present, as last_man_standing and allow_downscale require. (spec/votequorum/votequorum.mu:213)
+ * voters present, as last_man_standing and allow_downscale require. (spec/votequorum/votequorum.mu:216)
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
-  const all = int(votesOf(state.known) + state.deviceVotes, '214:15')
+  const all = int(votesOf(state.known) + state.deviceVotes, '217:15')
   if (x.asked(0, all > mine(x).expected)) {
-    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '216:7'), { expected: all })))
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '219:7'), { expected: all })))
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
   }
   if (x.asked(2, tracks(x))) {
@@ -797,7 +809,7 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   updateQuorum(x)
 }
 
-/** spec/votequorum/votequorum.mu:227 */
+/** spec/votequorum/votequorum.mu:230 */
 function setExpected(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
@@ -805,7 +817,7 @@ function setExpected(x: VotequorumWork, votes: number): void {
 
 /**
  * Decides whether this node is quorate, and announces a change unless a synchronisation is in progress.
- * (spec/votequorum/votequorum.mu:232)
+ * (spec/votequorum/votequorum.mu:235)
  */
 function updateQuorum(x: VotequorumWork): void {
   const { config, self, state } = x
@@ -815,8 +827,8 @@ function updateQuorum(x: VotequorumWork): void {
   }
   const enough = state.quorum <= total(x)
   if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
-    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '239:22'))
-    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '240:23'))
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '242:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '243:23'))
   }
   const now = enough || tieBroken(x) || masterHere(x)
   const changed = now !== state.quorate
@@ -830,14 +842,14 @@ function updateQuorum(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:250 */
+/** spec/votequorum/votequorum.mu:253 */
 function setWaiting(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum/votequorum.mu:255 */
+/** spec/votequorum/votequorum.mu:258 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -845,14 +857,14 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '256:5'), {
+      alter(valueAt(state.known, self, '259:5'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
   )
 }
 
-/** spec/votequorum/votequorum.mu:259 */
+/** spec/votequorum/votequorum.mu:262 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -866,7 +878,7 @@ function announce(x: VotequorumWork): void {
   report(x)
 }
 
-/** spec/votequorum/votequorum.mu:264 */
+/** spec/votequorum/votequorum.mu:267 */
 function report(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
@@ -880,7 +892,7 @@ function report(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:272 */
+/** spec/votequorum/votequorum.mu:275 */
 function saveLastQuorum(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
@@ -888,7 +900,7 @@ function saveLastQuorum(x: VotequorumWork): void {
   state.concludedVotes = x.wrote(19, voteCount(x))
 }
 
-/** spec/votequorum/votequorum.mu:331 */
+/** spec/votequorum/votequorum.mu:334 */
 function sendSyncMessages(x: VotequorumWork): void {
   const { state } = x
   sendNodeInfo(x)
@@ -905,7 +917,7 @@ function sendSyncMessages(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum/votequorum.mu:341 */
+/** spec/votequorum/votequorum.mu:344 */
 function sendNodeInfo(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
@@ -920,7 +932,7 @@ function sendNodeInfo(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:346 */
+/** spec/votequorum/votequorum.mu:349 */
 function sendDeviceInfo(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
@@ -937,7 +949,7 @@ function sendDeviceInfo(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:352 */
+/** spec/votequorum/votequorum.mu:355 */
 function activate(x: VotequorumWork): void {
   const { self, state } = x
   recount(x, false, false)
@@ -952,7 +964,7 @@ function activate(x: VotequorumWork): void {
 
 /**
  * Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered.
- * (spec/votequorum/votequorum.mu:360)
+ * (spec/votequorum/votequorum.mu:363)
  */
 function activateWhenComplete(x: VotequorumWork): void {
   const { state } = x
@@ -963,7 +975,7 @@ function activateWhenComplete(x: VotequorumWork): void {
 
 /**
  * Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one.
- * (spec/votequorum/votequorum.mu:389)
+ * (spec/votequorum/votequorum.mu:392)
  */
 function receiveNodeInfo(
   x: VotequorumWork,
@@ -977,7 +989,7 @@ function receiveNodeInfo(
   const leaves = has(flags, 'Leaving')
   const adopts = !state.quorate && has(flags, 'Quorate')
   if (x.asked(25, adopts)) {
-    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '393:17'), { expected })))
+    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '396:17'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
   state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
@@ -989,7 +1001,7 @@ function receiveNodeInfo(
   if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, adopts || leaves, leaves)
   }
-  const peerFlags = valueAt(state.known, peer, '404:21').flags
+  const peerFlags = valueAt(state.known, peer, '407:21').flags
   if (x.asked(32, waits(x) && has(peerFlags, 'Quorate') && !has(peerFlags, 'WaitingForAll'))) {
     setWaiting(x, false)
   }
@@ -1000,12 +1012,12 @@ function receiveNodeInfo(
 
 /**
  * Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one.
- * (spec/votequorum/votequorum.mu:410)
+ * (spec/votequorum/votequorum.mu:413)
  */
 function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
   if (!x.asked(34, has(keysOf(state.known), peer))) return // the node is unknown
-  const adopts = !state.quorate && has(valueAt(state.known, peer, '412:45').flags, 'Quorate')
+  const adopts = !state.quorate && has(valueAt(state.known, peer, '415:45').flags, 'Quorate')
   const now: number = adopts ? votes : Math.max(state.deviceVotes, votes)
   if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
   state.deviceVotes = x.wrote(36, now)
@@ -1119,7 +1131,7 @@ function applySettings(x: VotequorumWork): void {
 
 /**
  * Delays the activation of the ring until the device has polled on it or timed out.
- * (spec/votequorum/device.mu:10)
+ * (spec/votequorum/device.mu:11)
  */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
@@ -1130,7 +1142,7 @@ function awaitDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/device.mu:21 */
+/** spec/votequorum/device.mu:22 */
 function endDeviceWait(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(54, state.awaited)) return // nothing waits for the device
@@ -1141,7 +1153,7 @@ function endDeviceWait(x: VotequorumWork): void {
   activateWhenComplete(x)
 }
 
-/** spec/votequorum/device.mu:50 */
+/** spec/votequorum/device.mu:51 */
 function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
   if (!x.asked(57, name2 !== '')) return // the device has no name
@@ -1160,7 +1172,7 @@ function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): vo
   }
 }
 
-/** spec/votequorum/device.mu:77 */
+/** spec/votequorum/device.mu:78 */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
@@ -1168,15 +1180,15 @@ function forgetName(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/device.mu:108 */
+/** spec/votequorum/device.mu:109 */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
   if (x.asked(65, !config.steadyDevice)) {
-    x.arm(poll, delay(within2, 'spec/votequorum/device.mu:109:34'))
+    x.arm(poll, delay(within2, 'spec/votequorum/device.mu:110:34'))
   }
 }
 
-/** spec/votequorum/status.mu:27 */
+/** spec/votequorum/status.mu:28 */
 function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
@@ -1188,7 +1200,7 @@ function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
     highestExpected: highestExpected(x),
     total: int(
       votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0),
-      'spec/votequorum/status.mu:34:14',
+      'spec/votequorum/status.mu:35:14',
     ),
     quorum: state.quorum,
     quorate: state.quorate,
@@ -1203,7 +1215,7 @@ function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:128 */
+/** spec/votequorum/votequorum.mu:131 */
 function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   return Settings$({
     votes: config.votes,
@@ -1213,12 +1225,12 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum/votequorum.mu:131 */
+/** spec/votequorum/votequorum.mu:134 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum/votequorum.mu:132 */
+/** spec/votequorum/votequorum.mu:135 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
@@ -1226,7 +1238,7 @@ function waits(x: VotequorumReading): boolean {
 
 /**
  * Whether two_node is in effect. A tie-breaker disables it, but not the wait_for_all that it implies.
- * (spec/votequorum/votequorum.mu:134)
+ * (spec/votequorum/votequorum.mu:137)
  */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
@@ -1234,38 +1246,38 @@ function pair({ config, state }: VotequorumReading): boolean {
 
 /**
  * With an odd number of votes, a tie-breaker is disabled unless wait_for_all is set.
- * (spec/votequorum/votequorum.mu:136)
+ * (spec/votequorum/votequorum.mu:139)
  */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
-  return mod(nodelistVotes(votes), 2, '137:8') === 1 && !waitsWith(x, twoNode)
+  return mod(nodelistVotes(votes), 2, '140:8') === 1 && !waitsWith(x, twoNode)
     ? Off$({ kind: 'Off' })
     : config.tieBreaker
 }
 
-/** spec/votequorum/votequorum.mu:138 */
+/** spec/votequorum/votequorum.mu:141 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum/votequorum.mu:139 */
+/** spec/votequorum/votequorum.mu:142 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale implies expected_votes_tracking. (spec/votequorum/votequorum.mu:142) */
+/** allow_downscale implies expected_votes_tracking. (spec/votequorum/votequorum.mu:145) */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum/votequorum.mu:144 */
+/** spec/votequorum/votequorum.mu:147 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum/votequorum.mu:146 */
+/** spec/votequorum/votequorum.mu:149 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1279,7 +1291,7 @@ function newcomer(x: VotequorumGiven): Standing {
 /**
  * The expected votes under expected_votes_tracking. In votequorum(5) the stored value is a lower bound. corosync uses it instead of
  * quorum.expected_votes, even if that is higher, and counts only the nodelist if no value is stored.
- * (spec/votequorum/votequorum.mu:156)
+ * (spec/votequorum/votequorum.mu:159)
  */
 function trackedExpected(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
@@ -1290,42 +1302,42 @@ function trackedExpected(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum/votequorum.mu:164 */
+/** spec/votequorum/votequorum.mu:167 */
 function mine({ self, state }: VotequorumReading): Standing {
-  return valueAt(state.known, self, '164:27')
+  return valueAt(state.known, self, '167:27')
 }
 
-/** spec/votequorum/votequorum.mu:165 */
+/** spec/votequorum/votequorum.mu:168 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
 /**
  * The votes of the members, plus those of the device if it grants them to this node.
- * (spec/votequorum/votequorum.mu:167)
+ * (spec/votequorum/votequorum.mu:170)
  */
 function total(x: VotequorumReading): number {
   const { state } = x
-  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '167:21')
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '170:21')
 }
 
-/** The value that corosync-quorumtool shows as "Highest expected". (spec/votequorum/votequorum.mu:169) */
+/** The value that corosync-quorumtool shows as "Highest expected". (spec/votequorum/votequorum.mu:172) */
 function highestExpected(x: VotequorumReading): number {
-  return maxOf(members(x).values, s => s.expected, [0], '169:31')
+  return maxOf(members(x).values, s => s.expected, [0], '172:31')
 }
 
-/** spec/votequorum/votequorum.mu:170 */
+/** spec/votequorum/votequorum.mu:173 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
  * The votes needed for quorum: a strict majority of `most` or of the votes present, whichever is higher. The result is below the
- * current quorum only with `mayShrink`, or with two_node. (spec/votequorum/votequorum.mu:174)
+ * current quorum only with `mayShrink`, or with two_node. (spec/votequorum/votequorum.mu:177)
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
-  const needed = Math.max(div(int(most + 2, '175:23'), 2, '175:22'), div(int(total(x) + 2, '175:41'), 2, '175:40'))
+  const needed = Math.max(div(int(most + 2, '178:23'), 2, '178:22'), div(int(total(x) + 2, '178:41'), 2, '178:40'))
   const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
   if (pair(x) && here <= 2) {
     return 1
@@ -1333,24 +1345,24 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:182) */
+/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:185) */
 function kept({ config }: VotequorumGiven, needed: number): number {
-  return config.promises === 'Corosync31' ? mod(needed, 256, '182:69') : needed
+  return config.promises === 'Corosync31' ? mod(needed, 256, '185:69') : needed
 }
 
 /**
  * Whether auto_tie_breaker grants quorum: half of the expected votes are present, the nodes that left are too few for quorum, and
- * the tie-breaker selects this partition. (spec/votequorum/votequorum.mu:186)
+ * the tie-breaker selects this partition. (spec/votequorum/votequorum.mu:189)
  */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
   return config.tieBreaker.kind !== 'Off' &&
-    total(x) === div(mine(x).expected, 2, '188:22') &&
+    total(x) === div(mine(x).expected, 2, '191:22') &&
     size(state.previous) - size(state.current) < state.quorum &&
     tieBreakerHere(x)
 }
 
-/** spec/votequorum/votequorum.mu:192 */
+/** spec/votequorum/votequorum.mu:195 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
@@ -1363,7 +1375,7 @@ function tieBreakerHere(x: VotequorumReading): boolean {
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum/votequorum.mu:202 */
+/** spec/votequorum/votequorum.mu:205 */
 function isMember(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
@@ -1371,7 +1383,7 @@ function isMember(x: VotequorumReading, n: NodeId | null): boolean {
 
 /**
  * master_wins: the partition is quorate if a member with master_wins has the device's vote.
- * (spec/votequorum/votequorum.mu:208)
+ * (spec/votequorum/votequorum.mu:211)
  */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
@@ -1379,7 +1391,7 @@ function masterHere(x: VotequorumReading): boolean {
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum/votequorum.mu:277 */
+/** spec/votequorum/votequorum.mu:280 */
 function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
   return VoteCount$({
@@ -1390,7 +1402,7 @@ function voteCount(x: VotequorumReading): VoteCount {
   })
 }
 
-/** spec/votequorum/votequorum.mu:329 */
+/** spec/votequorum/votequorum.mu:332 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
@@ -1409,7 +1421,7 @@ function isKnown({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum/device.mu:28 */
+/** spec/votequorum/device.mu:29 */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
@@ -1417,7 +1429,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
 }
 
-/** spec/votequorum/status.mu:24 */
+/** spec/votequorum/status.mu:25 */
 function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
@@ -1507,43 +1519,43 @@ const settings: Settings<VotequorumConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 215, column: 8, text: 'all > mine().expected' },
-  /* 1 */ { kind: 'assign', file, line: 216, column: 7, text: 'known[self].expected := all', field: 'known' },
-  /* 2 */ { kind: 'if', file, line: 219, column: 8, text: 'tracks()' },
-  /* 3 */ { kind: 'assign', file, line: 219, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
-  /* 4 */ { kind: 'assign', file, line: 222, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
-  /* 5 */ { kind: 'if', file, line: 223, column: 8, text: 'byCount and count > 0' },
-  /* 6 */ { kind: 'assign', file, line: 228, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
-  /* 7 */ { kind: 'if', file, line: 233, column: 8, text: 'waits() and waiting' },
-  /* 8 */ { kind: 'when', file, line: 234, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
-  /* 9 */ { kind: 'if', file, line: 238, column: 8, text: 'enough and not config.tieBreaker is Off' },
-  /* 10 */ { kind: 'assign', file, line: 239, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
-  /* 11 */ { kind: 'assign', file, line: 240, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 244, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 13 */ { kind: 'if', file, line: 246, column: 8, text: 'waits()' },
-  /* 14 */ { kind: 'if', file, line: 247, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 251, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 256, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 266, column: 8, text: 'syncing' },
-  /* 18 */ { kind: 'assign', file, line: 274, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
-  /* 19 */ { kind: 'assign', file, line: 275, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
-  /* 20 */ { kind: 'if', file, line: 347, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 21 */ { kind: 'assign', file, line: 354, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 22 */ { kind: 'assign', file, line: 355, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
-  /* 23 */ { kind: 'assign', file, line: 356, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
-  /* 24 */ { kind: 'if', file, line: 361, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 25 */ { kind: 'if', file, line: 393, column: 8, text: 'adopts' },
-  /* 26 */ { kind: 'assign', file, line: 393, column: 17, text: 'known[self].expected := expected', field: 'known' },
-  /* 27 */ { kind: 'assign', file, line: 395, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 28 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 29 */ { kind: 'if', file, line: 397, column: 8, text: 'votes > 1' },
-  /* 30 */ { kind: 'assign', file, line: 398, column: 7, text: 'lastManActive := false', field: 'standing' },
-  /* 31 */ { kind: 'if', file, line: 401, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 32 */ { kind: 'if', file, line: 405, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
-  /* 33 */ { kind: 'if', file, line: 406, column: 8, text: 'peer == self and leaves' },
-  /* 34 */ { kind: 'when', file, line: 411, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
-  /* 35 */ { kind: 'when', file, line: 414, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 36 */ { kind: 'assign', file, line: 415, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 0 */ { kind: 'if', file, line: 218, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 219, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 222, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 222, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 225, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 226, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 231, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 236, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 237, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 241, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 242, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 243, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 247, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 249, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 250, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 254, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 259, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 269, column: 8, text: 'syncing' },
+  /* 18 */ { kind: 'assign', file, line: 277, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
+  /* 19 */ { kind: 'assign', file, line: 278, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 20 */ { kind: 'if', file, line: 350, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 21 */ { kind: 'assign', file, line: 357, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 22 */ { kind: 'assign', file, line: 358, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 23 */ { kind: 'assign', file, line: 359, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 24 */ { kind: 'if', file, line: 364, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 25 */ { kind: 'if', file, line: 396, column: 8, text: 'adopts' },
+  /* 26 */ { kind: 'assign', file, line: 396, column: 17, text: 'known[self].expected := expected', field: 'known' },
+  /* 27 */ { kind: 'assign', file, line: 398, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 399, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 29 */ { kind: 'if', file, line: 400, column: 8, text: 'votes > 1' },
+  /* 30 */ { kind: 'assign', file, line: 401, column: 7, text: 'lastManActive := false', field: 'standing' },
+  /* 31 */ { kind: 'if', file, line: 404, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 32 */ { kind: 'if', file, line: 408, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
+  /* 33 */ { kind: 'if', file, line: 409, column: 8, text: 'peer == self and leaves' },
+  /* 34 */ { kind: 'when', file, line: 414, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
+  /* 35 */ { kind: 'when', file, line: 417, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 36 */ { kind: 'assign', file, line: 418, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
   /* 37 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'votes > 0' },
   /* 38 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 18, column: 9, text: 'floor := votes', field: 'floor' },
   /* 39 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 12, text: 'tracks()' },
@@ -1559,46 +1571,46 @@ const sites: readonly Site[] = [
   /* 49 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 120, column: 8, text: 'not waits()' },
   /* 50 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 123, column: 8, text: 'mine().votes != old.votes' },
   /* 51 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 126, column: 8, text: 'mine().expected != old.expected' },
-  /* 52 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 11, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 53 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 18, column: 8, text: 'synchronised()' },
-  /* 54 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 22, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 55 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 23, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 56 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 24, column: 8, text: 'synchronised()' },
-  /* 57 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 51, column: 10, text: 'name != ""', reason: 'the device has no name' },
-  /* 58 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 52, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
-  /* 59 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 53, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 60 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 54, column: 10, text: 'peer == self', reason: 'another node registered the device' },
-  /* 61 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 55, column: 5, text: 'registering := None', field: 'registering' },
-  /* 62 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 56, column: 8, text: 'deviceName == Some(name)' },
-  /* 63 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 78, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 64 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 78, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 65 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 109, column: 8, text: 'not config.steadyDevice' },
-  /* 66 */ { kind: 'if', file, line: 284, column: 8, text: 'config.promises is Corosync31' },
-  /* 67 */ { kind: 'assign', file, line: 284, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 68 */ { kind: 'assign', file, line: 285, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
-  /* 69 */ { kind: 'assign', file, line: 286, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 70 */ { kind: 'if', file, line: 292, column: 8, text: 'not syncing' },
-  /* 71 */ { kind: 'assign', file, line: 293, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 72 */ { kind: 'assign', file, line: 294, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 73 */ { kind: 'assign', file, line: 297, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 74 */ { kind: 'assign', file, line: 298, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 75 */ { kind: 'if', file, line: 303, column: 8, text: 'size(view) > 1' },
-  /* 76 */ { kind: 'if', file, line: 307, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
-  /* 77 */ { kind: 'assign', file, line: 308, column: 5, text: 'previous := current', field: 'previous' },
-  /* 78 */ { kind: 'assign', file, line: 309, column: 5, text: 'current := view', field: 'current' },
-  /* 79 */ { kind: 'assign', file, line: 310, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 80 */ { kind: 'assign', file, line: 311, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 81 */ { kind: 'if', file, line: 313, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 82 */ { kind: 'if', file, line: 314, column: 8, text: 'config.speaking == AtOnce' },
-  /* 83 */ { kind: 'when', file, line: 317, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
-  /* 84 */ { kind: 'when', file, line: 321, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 85 */ { kind: 'when', file, line: 325, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 86 */ { kind: 'when', file, line: 371, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
-  /* 87 */ { kind: 'if', file, line: 373, column: 14, text: 'not synchronised()' },
-  /* 88 */ { kind: 'assign', file, line: 373, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 89 */ { kind: 'if', file, line: 378, column: 49, text: 'registers' },
-  /* 90 */ { kind: 'if', file, line: 383, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 91 */ { kind: 'assign', file, line: 383, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 52 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 12, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 53 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 19, column: 8, text: 'synchronised()' },
+  /* 54 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 23, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 55 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 24, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 56 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 25, column: 8, text: 'synchronised()' },
+  /* 57 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 52, column: 10, text: 'name != ""', reason: 'the device has no name' },
+  /* 58 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 53, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
+  /* 59 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 54, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 60 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 55, column: 10, text: 'peer == self', reason: 'another node registered the device' },
+  /* 61 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 56, column: 5, text: 'registering := None', field: 'registering' },
+  /* 62 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 57, column: 8, text: 'deviceName == Some(name)' },
+  /* 63 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 79, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 64 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 79, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 65 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 110, column: 8, text: 'not config.steadyDevice' },
+  /* 66 */ { kind: 'if', file, line: 287, column: 8, text: 'config.promises is Corosync31' },
+  /* 67 */ { kind: 'assign', file, line: 287, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 68 */ { kind: 'assign', file, line: 288, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
+  /* 69 */ { kind: 'assign', file, line: 289, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 70 */ { kind: 'if', file, line: 295, column: 8, text: 'not syncing' },
+  /* 71 */ { kind: 'assign', file, line: 296, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 72 */ { kind: 'assign', file, line: 297, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 73 */ { kind: 'assign', file, line: 300, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 74 */ { kind: 'assign', file, line: 301, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 75 */ { kind: 'if', file, line: 306, column: 8, text: 'size(view) > 1' },
+  /* 76 */ { kind: 'if', file, line: 310, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
+  /* 77 */ { kind: 'assign', file, line: 311, column: 5, text: 'previous := current', field: 'previous' },
+  /* 78 */ { kind: 'assign', file, line: 312, column: 5, text: 'current := view', field: 'current' },
+  /* 79 */ { kind: 'assign', file, line: 313, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 80 */ { kind: 'assign', file, line: 314, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 81 */ { kind: 'if', file, line: 316, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 82 */ { kind: 'if', file, line: 317, column: 8, text: 'config.speaking == AtOnce' },
+  /* 83 */ { kind: 'when', file, line: 320, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
+  /* 84 */ { kind: 'when', file, line: 324, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 85 */ { kind: 'when', file, line: 328, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 86 */ { kind: 'when', file, line: 374, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
+  /* 87 */ { kind: 'if', file, line: 376, column: 14, text: 'not synchronised()' },
+  /* 88 */ { kind: 'assign', file, line: 376, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 89 */ { kind: 'if', file, line: 381, column: 49, text: 'registers' },
+  /* 90 */ { kind: 'if', file, line: 386, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 91 */ { kind: 'assign', file, line: 386, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
   /* 92 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 43, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
   /* 93 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 50, column: 8, text: 'not isKnown(node)' },
   /* 94 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 51, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
@@ -1614,21 +1626,21 @@ const sites: readonly Site[] = [
   /* 104 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 105, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
   /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 107, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
   /* 106 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 133, column: 8, text: 'config.allowDownscale' },
-  /* 107 */ { kind: 'when', file, line: 423, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 108 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 42, column: 8, text: 'answer is Ok and not registered()' },
-  /* 109 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 43, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 110 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 69, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 111 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 71, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 112 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 85, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 113 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 93, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 114 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 94, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 115 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 98, column: 8, text: 'mine().flags != old' },
-  /* 116 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 115, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 117 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 118, column: 8, text: 'mine().flags != old' },
-  /* 118 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 119, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 119 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 124, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
-  /* 120 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 125, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 121 */ { kind: 'if', file: 'spec/votequorum/status.mu', line: 17, column: 8, text: 'isKnown(node)' },
+  /* 107 */ { kind: 'when', file, line: 426, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 43, column: 8, text: 'answer is Ok and not registered()' },
+  /* 109 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 44, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 110 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 70, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 111 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 72, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 112 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 86, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 94, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 114 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 95, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 115 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 99, column: 8, text: 'mine().flags != old' },
+  /* 116 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 116, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 117 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 119, column: 8, text: 'mine().flags != old' },
+  /* 118 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 120, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 119 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 125, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
+  /* 120 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 126, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 121 */ { kind: 'if', file: 'spec/votequorum/status.mu', line: 18, column: 8, text: 'isKnown(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {

@@ -140,7 +140,11 @@ test('of many files the latest events stay, and the others are counted', () => {
   const files = [9, 3].map(day => ({
     dropped: 0,
     entries: Array.from({ length: 3_000 }, (_, line) => ({
-      kind: 'load' as const, node: 'a', host: 'a', program: 'crmd', at: 0,
+      kind: 'load' as const,
+      node: 'a',
+      host: 'a',
+      program: 'crmd',
+      at: 0,
       told: { file: `${day}`, line, at: Date.UTC(2024, 2, day) + line },
     })),
   }))

@@ -133,8 +133,15 @@ function look(line: LoggedLine, found: LogLine, hosts: Map<string | undefined, L
 
 function first(host: string | undefined): Looked {
   return {
-    host, who: whoWrites(), plain: new Set(), caught: new Set(),
-    lines: 0, at: undefined, rises: 0, falls: 0, tellsStarts: false,
+    host,
+    who: whoWrites(),
+    plain: new Set(),
+    caught: new Set(),
+    lines: 0,
+    at: undefined,
+    rises: 0,
+    falls: 0,
+    tellsStarts: false,
   }
 }
 

@@ -68,7 +68,9 @@ export function tellersOf(
     const at = open.indexOf(group)
     const maybe = at < 0 || (choices[at]?.length === 1 && group.maybe) ? [] : (choices[at] ?? [])
     return {
-      logs: group.logs, node: group.node ?? (chosen[at] as NodeId), maybe,
+      logs: group.logs,
+      node: group.node ?? (chosen[at] as NodeId),
+      maybe,
       known: at < 0 || (group.maybe !== undefined && maybe.length === 0),
     }
   })

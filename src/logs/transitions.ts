@@ -91,7 +91,9 @@ export async function transitionsIn(text: LogText, wanted: ReadonlySet<string>):
       host,
       at: ms === undefined ? ms : Math.floor(ms / 1000),
       repeats: of.current?.input === input ? (of.current.repeats ?? of.current) : undefined,
-      planned: of.planned, initiated: new Map(), gaps: !of.whole,
+      planned: of.planned,
+      initiated: new Map(),
+      gaps: !of.whole,
     }
     kept += wanted.has(input) ? 1 : -of.planned.size
     if (wanted.has(input)) log.transitions.push(of.current)

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '7c9503148a8d495093c6d93c3d49984351aeef6a4b5bd09f1f798d5a3c52cba5',
+  hash: '6d714633d7eb80b161b75cb93fe8a8beec14b1096d20ae484add13f014b2ee89',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'a72e664bec1494a9bac792fcb6c4486d624bc088e82c0868b30d655e9700c23c',
+  hash: 'b5dccb0c6b62afae82118c7fedf878d703a59dd9902cf245815eeb64f71662e0',
   config: settings.fields,
   phases: [],
   state: rules.state,

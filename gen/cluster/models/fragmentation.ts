@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '4ab99cb77920f665465e4f79be28ebd351ee0b727bbe1e00ecc07e8d0c5b9f13',
+  hash: '26213711d4c6191a911f32e5bbb40ba97c363fda50a864f565350130c8da7167',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '81a533468b11e2c080d734bac7475cb668b67ceeaa0e650ac9c0e06c245da0b8',
+  hash: '7912e4e566089e6e1c6f6953bb25fe0f8dde28a38b5f9c8091c805bd8ed20dfa',
   config: settings.fields,
   phases: [],
   state: rules.state,

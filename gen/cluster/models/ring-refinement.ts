@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '70f46cacefdc0aa39250b5b587159843e260e103395b4bdc6ba77fc42f51f5d5',
+  hash: 'f9af0ac7bf420e2fdee53a9b1f7f860acb9791d953c3089b1fbce8c7595c2120',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '7473d263b654fdd6984c26d28be54fbfb5726ef4c69bec393d68ed5d1140a32b',
+  hash: 'ca133f8aefe9fb6c785cbc9d62a39ed87ee5e1be576c543c98d17edfb60c9b82',
   config: settings.fields,
   phases: [],
   state: rules.state,

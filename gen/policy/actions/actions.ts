@@ -25,7 +25,7 @@ import { markUnclean, mayFence, reachable } from '../../policy/unpack/remotes.ts
 
 /**
  * Creates and finds actions, and records the orderings between them. Whether a new action is runnable depends on the state of
- * its node, the resource's `requires` meta-attribute and no-quorum-policy.
+ * its node, the resource's `requires` meta-attribute and no-quorum-policy. `r`, `h` and `a` index resources, nodes and actions.
  */
 
 const file = 'spec/policy/actions/actions.mu'

@@ -62,7 +62,7 @@ const Bond$After = setOf<Bond>(['After'])
 const Bond$After$Cancels = setOf<Bond>(['After', 'Cancels'])
 
 /**
- * Classifies a parameter change. `own` means that the operation has parameters of its own, which a reload cannot apply.
+ * Classifies a change; `Secret`: only private parameters differ. With `own`, the operation has its own parameters, so it cannot reload.
  * (spec/policy/actions/changes.mu:21)
  */
 export function changeOf(digests: Digests, own: boolean): Change {
@@ -111,7 +111,10 @@ export function handleDefinitionChanges(work: Work_): Work_ {
   return work2
 }
 
-/** Whether a primitive is recorded in history under this instance number. (spec/policy/actions/changes.mu:50) */
+/**
+ * Whether a primitive is recorded in history under this instance number. A `renamed` instance is recorded under its `alias`.
+ * (spec/policy/actions/changes.mu:50)
+ */
 export function hasHistoryNumber(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
@@ -146,13 +149,13 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
   }
   const since = lastStartIndex(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '75:25'), '75:9').task === 'stop' &&
+    itemAt(history.outcomes, int(since - 1, '76:25'), '76:9').task === 'stop' &&
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work2
   }
   for (const i of indices(history.outcomes).items) {
     if (i >= since) {
-      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '80:52'))
+      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '81:52'))
     }
   }
   return work2
@@ -160,12 +163,12 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/actions/changes.mu:85)
+ * (spec/policy/actions/changes.mu:86)
  */
 export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '86:6').failed ||
-    itemAt(given2.hosts, h, '86:35').unclean ||
-    !itemAt(given2.hosts, h, '86:65').online) {
+  if (itemAt(given2.resources, r, '87:6').failed ||
+    itemAt(given2.hosts, h, '87:35').unclean ||
+    !itemAt(given2.hosts, h, '87:65').online) {
     return given2
   }
   const work = orderTasks(ensureAction(given2, r, taskKey('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -174,12 +177,12 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:95)
+ * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:96)
  */
 export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '96:18')
+  const resource = itemAt(given2.resources, r, '97:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '98:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '99:43').maintenance)) {
     return cancelAfterStop(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -200,7 +203,7 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:122)
+ * (spec/policy/actions/changes.mu:123)
  */
 export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
@@ -208,7 +211,7 @@ export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:127) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:128) */
 export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
@@ -219,16 +222,16 @@ export function cancelAfterStop(given2: Work_, r: number, h: number, interval: n
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:133) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:134) */
 export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '136:8').removed) {
+    if (itemAt(work2.resources, r, '137:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '138:12').online &&
+        if (itemAt(work2.hosts, h, '139:12').online &&
           unexpiredFailCount(work2, r, h, failureTimeoutOf(work2, r)).count > 0) {
           const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
           work2 = addOrdering(
@@ -246,7 +249,7 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
- * restarted. A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:149)
+ * restarted. A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:150)
  */
 export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -254,12 +257,12 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '153:5'), { anew: true }), '153:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '154:5'), { anew: true }), '154:5'),
     })
     return work
   }
   const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '157:17').device
+  const work2 = itemAt(given2.resources, r, '158:17').device
     ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -269,10 +272,10 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:164)
+ * (spec/policy/actions/changes.mu:165)
  */
 export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '165:18')
+  const resource = itemAt(given2.resources, r, '166:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

@@ -178,7 +178,7 @@ export function primitiveSummary(work: Work_, r: number): Doings {
 
 /**
  * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
- * notifications. (spec/policy/actions/collectives.mu:99)
+ * notifications. The stop is migratable unless an instance restarts. (spec/policy/actions/collectives.mu:99)
  */
 export function scheduleClone(given2: Work_, r: number): Work_ {
   const d = actionSummary(given2, r)

@@ -158,8 +158,8 @@ export function needsPriorityDelay(work: Work_, h: number): boolean {
 }
 
 /**
- * Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
- * node. (spec/policy/actions/fencing.mu:75)
+ * Fences a guest node that must be reset. The fencing is a pseudo-action that follows the stop of its container, or the fencing
+ * of the container's node. (spec/policy/actions/fencing.mu:75)
  */
 export function fenceGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0

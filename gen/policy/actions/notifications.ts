@@ -65,7 +65,7 @@ export function findAction(work: Work_, r: number, key: Key): number | null {
 }
 
 /**
- * Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
+ * Creates a task's notification pseudo-actions: pre and confirmed-pre before the action `begin`, post and confirmed-post after `end`.
  * (spec/policy/actions/notifications.mu:39)
  */
 export function addNotifyPseudoActions(
@@ -147,7 +147,7 @@ export function orderNotifications(work: Work_, r: number, before2: Task, next: 
 }
 
 /**
- * Notifies the clone's instances after fencing has implied the stop of `r`.
+ * Notifies the clone's instances after fencing has implied the stop of `r`. The post pseudo-actions belong to `r`, not to the clone.
  * (spec/policy/actions/notifications.mu:87)
  */
 export function notifyAfterFencing(given2: Work_, r: number, fencing: number): Work_ {

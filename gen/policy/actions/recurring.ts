@@ -103,7 +103,8 @@ export function scheduleMonitors(work: Work_, r: number): Work_ {
 
 /**
  * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
- * every role but Promoted. One that is already running is optional. (spec/policy/actions/recurring.mu:51)
+ * every role but Promoted. One that is already running (`known`, since reading the history created its action) is optional.
+ * (spec/policy/actions/recurring.mu:51)
  */
 export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {

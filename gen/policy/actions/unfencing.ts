@@ -97,7 +97,7 @@ export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFl
 }
 
 /**
- * Orders a stop before the unfencing of its node, with the flag `ThenImpliesFirst`.
+ * Orders a stop before the unfencing of its node. Despite its name, `ThenImpliesFirst` does not make an optional stop required here.
  * (spec/policy/actions/unfencing.mu:54)
  */
 export function orderBeforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {

@@ -715,7 +715,7 @@ export function countInstance(work: Work_, r: number, h: number): Work_ {
 
 /**
  * Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
- * reserved for one of the `remaining` instances, and the attempt is repeated.
+ * reserved for one of the `remaining` instances (it stays in `counts` until the loop ends), and the attempt is repeated.
  * (spec/policy/assign/assign.mu:354)
  */
 export function assignToCurrentNode(

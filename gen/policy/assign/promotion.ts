@@ -93,39 +93,39 @@ export function promotionScore(work: Work_, r: number, h: number): number | null
 
 /**
  * The node whose attributes hold the promotion score. With container-attribute-target=host, that is the container's node.
- * (spec/policy/assign/promotion.mu:32)
+ * (spec/policy/assign/promotion.mu:33)
  */
 export function attributeNode(work: Work_, r: number, h: number): number {
-  const resource = itemAt(work.resources, r, '33:18')
+  const resource = itemAt(work.resources, r, '34:18')
   if (textValue(resource.meta, 'container-attribute-target', '') !== 'host') {
     return h
   }
   const c = containerOf(work, h)
-  if (c !== null) return (resource.assigned ? itemAt(work.resources, c, '36:43').place : activeNodeOf(work, c)) ?? h
+  if (c !== null) return (resource.assigned ? itemAt(work.resources, c, '37:43').place : activeNodeOf(work, c)) ?? h
   return h
 }
 
 /**
  * Whether a promotion score on a node applies to `r`. It must be allowed there, and be active or probed there or not yet probed
  * anywhere. For an anonymous clone, another instance's probe suffices if no instance is active on the node.
- * (spec/policy/assign/promotion.mu:43)
+ * (spec/policy/assign/promotion.mu:44)
  */
 export function promotionScoreApplies(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '44:18')
-  if ((itemAt(resource.scores, h, '45:6') ?? -1) < 0) {
+  const resource = itemAt(work.resources, r, '45:18')
+  if ((itemAt(resource.scores, h, '46:6') ?? -1) < 0) {
     return false
   }
   const alike = new List<number>(
-    primitivesIn(work, topOf(work, r)).items.filter(s => itemAt(work.resources, s, '46:68').name === resource.name),
+    primitivesIn(work, topOf(work, r)).items.filter(s => itemAt(work.resources, s, '47:68').name === resource.name),
   )
   const active = first(
-    new List<number>(alike.items.filter(s2 => includes(itemAt(work.resources, s2, '47:51').active, h))),
+    new List<number>(alike.items.filter(s2 => includes(itemAt(work.resources, s2, '48:51').active, h))),
   )
   if (!resource.unique) {
     if (active === r) {
       return true
     }
-    if (active === null && alike.items.some(s3 => has(itemAt(work.resources, s3, '50:51').probed, h))) {
+    if (active === null && alike.items.some(s3 => has(itemAt(work.resources, s3, '51:51').probed, h))) {
       return true
     }
   }
@@ -135,39 +135,39 @@ export function promotionScoreApplies(work: Work_, r: number, h: number): boolea
   return has(resource.probed, h) || includes(resource.active, h)
 }
 
-/** The primitives within a resource. (spec/policy/assign/promotion.mu:57) */
+/** The primitives within a resource. (spec/policy/assign/promotion.mu:58) */
 export function primitivesIn(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '58:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '59:6').members) === 0) {
         return List.of<number>(r)
       }
       let all: List<number> = List.of<number>()
-      for (const m of itemAt(work.resources, r, '60:12').members.items) {
+      for (const m of itemAt(work.resources, r, '61:12').members.items) {
         all = concat(all, primitivesIn(work, m))
       }
       return all
     },
-    '57:1',
+    '58:1',
   )
 }
 
 /**
  * Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
- * (spec/policy/assign/promotion.mu:65)
+ * (spec/policy/assign/promotion.mu:66)
  */
 export function addPromotionScores(work: Work_, clone: number): Work_ {
   let work2: Work_ = work
   const nodes = new List<number>(
     indices(work2.hosts).items.filter(
-      h => available(itemAt(work2.hosts, h, '69:21')) &&
-        (size(itemAt(work2.cib.nodes, h, '69:41').promotions) !== 0 ||
-          itemAt(work2.hosts, h, '69:79').reach === 'Guest')
+      h => available(itemAt(work2.hosts, h, '70:21')) &&
+        (size(itemAt(work2.cib.nodes, h, '70:41').promotions) !== 0 ||
+          itemAt(work2.hosts, h, '70:79').reach === 'Guest')
     ),
   )
-  for (const i of itemAt(work2.resources, clone, '71:12').members.items) {
+  for (const i of itemAt(work2.resources, clone, '72:12').members.items) {
     for (const h2 of nodes.items) {
-      const s: number = itemAt(itemAt(work2.resources, i, '73:18').scores, h2, '73:18') !== null
+      const s: number = itemAt(itemAt(work2.resources, i, '74:18').scores, h2, '74:18') !== null
         ? promotionScore(work2, i, h2) ?? 0
         : 0
       if (s > 0) {
@@ -175,25 +175,25 @@ export function addPromotionScores(work: Work_, clone: number): Work_ {
           resources: replaceAt(
             work2.resources,
             i,
-            alter(itemAt(work2.resources, i, '74:18'), {
+            alter(itemAt(work2.resources, i, '75:18'), {
               scores: replaceAt(
-                itemAt(work2.resources, i, '74:18').scores,
+                itemAt(work2.resources, i, '75:18').scores,
                 h2,
-                plus(itemAt(itemAt(work2.resources, i, '74:59').scores, h2, '74:59') ?? 0, s),
-                '74:18',
+                plus(itemAt(itemAt(work2.resources, i, '75:59').scores, h2, '75:59') ?? 0, s),
+                '75:18',
               ),
             }),
-            '74:18',
+            '75:18',
           ),
         })
       }
-      if (s > itemAt(work2.resources, i, '75:14').priority) {
+      if (s > itemAt(work2.resources, i, '76:14').priority) {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             i,
-            alter(itemAt(work2.resources, i, '75:43'), { priority: s }),
-            '75:43',
+            alter(itemAt(work2.resources, i, '76:43'), { priority: s }),
+            '76:43',
           ),
         })
       }
@@ -204,7 +204,7 @@ export function addPromotionScores(work: Work_, clone: number): Work_ {
 
 /**
  * After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max.
- * (spec/policy/assign/promotion.mu:81)
+ * (spec/policy/assign/promotion.mu:82)
  */
 export function chooseRoles(work: Work_, clone: number): Work_ {
   let work2: Work_ = work
@@ -212,23 +212,23 @@ export function chooseRoles(work: Work_, clone: number): Work_ {
     resources: replaceAt(
       work2.resources,
       clone,
-      alter(itemAt(work2.resources, clone, '82:3'), { counts: new List<number>(work2.hosts.items.map(() => 0)) }),
-      '82:3',
+      alter(itemAt(work2.resources, clone, '83:3'), { counts: new List<number>(work2.hosts.items.map(() => 0)) }),
+      '83:3',
     ),
   })
-  for (const i of itemAt(work2.resources, clone, '83:12').members.items) {
+  for (const i of itemAt(work2.resources, clone, '84:12').members.items) {
     work2 = setPromotionPriority(work2, clone, i)
   }
   work2 = sortForPromotion(work2, clone)
   let count: number = 0
-  for (const i2 of itemAt(work2.resources, clone, '86:12').members.items) {
-    const resource = itemAt(work2.resources, i2, '87:20')
+  for (const i2 of itemAt(work2.resources, clone, '87:12').members.items) {
+    const resource = itemAt(work2.resources, i2, '88:20')
     const assignedNode = assignedNodeOf(work2, i2)
     work2 = alter(work2, {
       chosen: append(work2.chosen, Chosen$({ resource: i2, host: assignedNode, score: resource.promotion })),
     })
     const eligible = resource.promotion >= 0 &&
-      (count < promotedMax(work2, clone) || !itemAt(work2.resources, clone, '94:84').managed)
+      (count < promotedMax(work2, clone) || !itemAt(work2.resources, clone, '95:84').managed)
     const frozen = resource.role < promoted && !work2.options.quorate && work2.options.policy === 'Freeze'
     const h = assignedNode ?? 0
     if (eligible && mayPromote(work2, clone, i2) && !frozen) {
@@ -236,19 +236,19 @@ export function chooseRoles(work: Work_, clone: number): Work_ {
         resources: replaceAt(
           work2.resources,
           clone,
-          alter(itemAt(work2.resources, clone, '98:7'), {
+          alter(itemAt(work2.resources, clone, '99:7'), {
             counts: replaceAt(
-              itemAt(work2.resources, clone, '98:7').counts,
+              itemAt(work2.resources, clone, '99:7').counts,
               h,
-              int(itemAt(itemAt(work2.resources, clone, '98:42').counts, h, '98:42') + 1, '98:42'),
-              '98:7',
+              int(itemAt(itemAt(work2.resources, clone, '99:42').counts, h, '99:42') + 1, '99:42'),
+              '99:7',
             ),
           }),
-          '98:7',
+          '99:7',
         ),
       })
       work2 = setNextPromoted(work2, i2)
-      count = int(count + 1, '100:16')
+      count = int(count + 1, '101:16')
     } else {
       work2 = setNextUnpromoted(work2, i2)
     }
@@ -258,12 +258,12 @@ export function chooseRoles(work: Work_, clone: number): Work_ {
 
 /**
  * Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
- * (spec/policy/assign/promotion.mu:108)
+ * (spec/policy/assign/promotion.mu:109)
  */
 export function mayPromote(work: Work_, clone: number, r: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '109:18')
+      const resource = itemAt(work.resources, r, '110:18')
       const membersMayPromote = resource.members.items.every(m => mayPromote(work, clone, m))
       return membersMayPromote &&
         given(
@@ -274,51 +274,51 @@ export function mayPromote(work: Work_, clone: number, r: number): boolean {
               : !resource.managed
                   ? roleOf(work, r) === promoted
                   : resource.priority >= 0 &&
-                      available(itemAt(work.hosts, it, '118:27')) &&
+                      available(itemAt(work.hosts, it, '119:27')) &&
                       guestWillRun(work, it) &&
-                      itemAt(itemAt(work.resources, clone, '120:17').scores, it, '120:17') !== null &&
-                      itemAt(itemAt(work.resources, clone, '121:17').counts, it, '121:17') <
+                      itemAt(itemAt(work.resources, clone, '121:17').scores, it, '121:17') !== null &&
+                      itemAt(itemAt(work.resources, clone, '122:17').counts, it, '122:17') <
                         promotedNodeMax(work, clone),
         )
     },
-    '108:1',
+    '109:1',
   )
 }
 
-/** False for a guest node whose container is not assigned to any node. (spec/policy/assign/promotion.mu:126) */
+/** False for a guest node whose container is not assigned to any node. (spec/policy/assign/promotion.mu:127) */
 export function guestWillRun(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '127:14').place !== null
+  if (c !== null) return itemAt(work.resources, c, '128:14').place !== null
   return true
 }
 
-/** Sets the next role to Promoted, unless it is already decided. (spec/policy/assign/promotion.mu:132) */
+/** Sets the next role to Promoted, unless it is already decided. (spec/policy/assign/promotion.mu:133) */
 export function setNextPromoted(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      if (itemAt(work2.resources, r, '133:6').next === unknown_) {
+      if (itemAt(work2.resources, r, '134:6').next === unknown_) {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '133:46'), { next: promoted }),
-            '133:46',
+            alter(itemAt(work2.resources, r, '134:46'), { next: promoted }),
+            '134:46',
           ),
         })
       }
-      for (const m of itemAt(work2.resources, r, '134:12').members.items) {
+      for (const m of itemAt(work2.resources, r, '135:12').members.items) {
         work2 = setNextPromoted(work2, m)
       }
       return work2
     },
-    '132:1',
+    '133:1',
   )
 }
 
 /**
  * Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node.
- * (spec/policy/assign/promotion.mu:138)
+ * (spec/policy/assign/promotion.mu:139)
  */
 export function setNextUnpromoted(work: Work_, r: number): Work_ {
   return nested(
@@ -328,60 +328,60 @@ export function setNextUnpromoted(work: Work_, r: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '139:3'), {
+          alter(itemAt(work2.resources, r, '140:3'), {
             next: assignedNodeOf(work2, r) === null && hasNoNode(work2, r) ? stopped : unpromoted,
           }),
-          '139:3',
+          '140:3',
         ),
       })
-      for (const m of itemAt(work2.resources, r, '140:12').members.items) {
+      for (const m of itemAt(work2.resources, r, '141:12').members.items) {
         work2 = setNextUnpromoted(work2, m)
       }
       return work2
     },
-    '138:1',
+    '139:1',
   )
 }
 
-/** spec/policy/assign/promotion.mu:143 */
+/** spec/policy/assign/promotion.mu:144 */
 export function hasNoNode(work: Work_, r: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '144:6').members) === 0
-        ? itemAt(work.resources, r, '144:43').place === null
-        : itemAt(work.resources, r, '145:20').members.items.every(m => hasNoNode(work, m))
+      return size(itemAt(work.resources, r, '145:6').members) === 0
+        ? itemAt(work.resources, r, '145:43').place === null
+        : itemAt(work.resources, r, '146:20').members.items.every(m => hasNoNode(work, m))
     },
-    '143:1',
+    '144:1',
   )
 }
 
-/** Changes a current role of Started to Unpromoted. (spec/policy/assign/promotion.mu:148) */
+/** Changes a current role of Started to Unpromoted. (spec/policy/assign/promotion.mu:149) */
 export function markUnpromoted(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      if (itemAt(work2.resources, r, '149:6').role === started) {
+      if (itemAt(work2.resources, r, '150:6').role === started) {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '149:42'), { role: unpromoted }),
-            '149:42',
+            alter(itemAt(work2.resources, r, '150:42'), { role: unpromoted }),
+            '150:42',
           ),
         })
       }
-      for (const m of itemAt(work2.resources, r, '150:12').members.items) {
+      for (const m of itemAt(work2.resources, r, '151:12').members.items) {
         work2 = markUnpromoted(work2, m)
       }
       return work2
     },
-    '148:1',
+    '149:1',
   )
 }
 
 /**
  * Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
- * by its colocations. (spec/policy/assign/promotion.mu:155)
+ * by its colocations. (spec/policy/assign/promotion.mu:156)
  */
 export function setPromotionPriority(given2: Work_, clone: number, i: number): Work_ {
   let work: Work_ = roleOf(given2, i) === started ? markUnpromoted(given2, i) : given2
@@ -396,8 +396,8 @@ export function setPromotionPriority(given2: Work_, clone: number, i: number): W
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '162:5'), { priority: promotionScore(work, i, h) ?? -1 }),
-        '162:5',
+        alter(itemAt(work.resources, i, '163:5'), { priority: promotionScore(work, i, h) ?? -1 }),
+        '163:5',
       ),
     })
   }
@@ -406,25 +406,25 @@ export function setPromotionPriority(given2: Work_, clone: number, i: number): W
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '164:46'), { priority: negate(infinity) }),
-        '164:46',
+        alter(itemAt(work.resources, i, '165:46'), { priority: negate(infinity) }),
+        '165:46',
       ),
     })
   }
   for (const l of itemAt(
     work.resources,
-    itemAt(work.resources, clone, '165:27').bundle ?? clone,
-    '165:12',
+    itemAt(work.resources, clone, '166:27').bundle ?? clone,
+    '166:12',
   ).locations.items) {
     if (l.role === promoted) {
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           i,
-          alter(itemAt(work.resources, i, '167:7'), {
-            priority: plus(itemAt(work.resources, i, '167:42').priority, itemAt(l.scores, h, '167:70') ?? 0),
+          alter(itemAt(work.resources, i, '168:7'), {
+            priority: plus(itemAt(work.resources, i, '168:42').priority, itemAt(l.scores, h, '168:70') ?? 0),
           }),
-          '167:7',
+          '168:7',
         ),
       })
     }
@@ -433,18 +433,18 @@ export function setPromotionPriority(given2: Work_, clone: number, i: number): W
     work = applyColocation(
       work,
       i,
-      itemAt(work.colocations, c, '173:40').primary,
-      itemAt(work.colocations, c, '173:69'),
+      itemAt(work.colocations, c, '174:40').primary,
+      itemAt(work.colocations, c, '174:69'),
     ).work
   }
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       i,
-      alter(itemAt(work.resources, i, '174:3'), {
-        promotion: next === promoted ? infinity : itemAt(work.resources, i, '174:81').priority,
+      alter(itemAt(work.resources, i, '175:3'), {
+        promotion: next === promoted ? infinity : itemAt(work.resources, i, '175:81').priority,
       }),
-      '174:3',
+      '175:3',
     ),
   })
   return work
@@ -453,7 +453,7 @@ export function setPromotionPriority(given2: Work_, clone: number, i: number): W
 /**
  * Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
  * colocated with the promoted role are added too, and the results are read back as the final priorities.
- * (spec/policy/assign/promotion.mu:180)
+ * (spec/policy/assign/promotion.mu:181)
  */
 export function sortForPromotion(work: Work_, clone: number): Work_ {
   let work2: Work_ = work
@@ -461,31 +461,31 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
     resources: replaceAt(
       work2.resources,
       clone,
-      alter(itemAt(work2.resources, clone, '181:3'), { cast: true }),
-      '181:3',
+      alter(itemAt(work2.resources, clone, '182:3'), { cast: true }),
+      '182:3',
     ),
   })
-  for (const i of itemAt(work2.resources, clone, '182:12').members.items) {
+  for (const i of itemAt(work2.resources, clone, '183:12').members.items) {
     const h = assignedNodeOf(work2, i)
     matched: {
       if (h !== null) {
-        if (itemAt(work2.resources, i, '183:47').promotion >= 0) {
+        if (itemAt(work2.resources, i, '184:47').promotion >= 0) {
           work2 = alter(work2, {
             resources: replaceAt(
               work2.resources,
               clone,
-              alter(itemAt(work2.resources, clone, '184:7'), {
+              alter(itemAt(work2.resources, clone, '185:7'), {
                 scores: replaceAt(
-                  itemAt(work2.resources, clone, '184:7').scores,
+                  itemAt(work2.resources, clone, '185:7').scores,
                   h,
                   plus(
-                    itemAt(work2.resources, i, '185:14').promotion,
-                    itemAt(itemAt(work2.resources, clone, '185:51').scores, h, '185:51') ?? 0,
+                    itemAt(work2.resources, i, '186:14').promotion,
+                    itemAt(itemAt(work2.resources, clone, '186:51').scores, h, '186:51') ?? 0,
                   ),
-                  '184:7',
+                  '185:7',
                 ),
               }),
-              '184:7',
+              '185:7',
             ),
           })
           break matched
@@ -497,25 +497,25 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
     }
   }
   for (const i2 of withThisColocations(work2, clone).items) {
-    const c = itemAt(work2.colocations, i2, '190:13')
+    const c = itemAt(work2.colocations, i2, '191:13')
     if (c.primaryRole === promoted && influences(work2, c, c.primary)) {
       const mode = Spread$({ upwards: false, active: true, gentle: true })
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           clone,
-          alter(itemAt(work2.resources, clone, '193:7'), {
+          alter(itemAt(work2.resources, clone, '194:7'), {
             scores: propagatedScores(
               work2,
               c.dependent,
-              itemAt(work2.resources, clone, '196:9').scores,
+              itemAt(work2.resources, clone, '197:9').scores,
               c,
               weightOf(c.score),
               mode,
               setOf<number>([clone]),
             ),
           }),
-          '193:7',
+          '194:7',
         ),
       })
     }
@@ -523,23 +523,23 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
   if (ticketForbidsPromotion(work2, clone)) {
     work2 = addScore(work2, clone, null, negate(infinity), 'no ticket to promote it')
   }
-  for (const i3 of itemAt(work2.resources, clone, '207:12').members.items) {
+  for (const i3 of itemAt(work2.resources, clone, '208:12').members.items) {
     work2 = setFinalPriority(work2, clone, i3)
   }
-  const order = sortedInstances(work2, itemAt(work2.resources, clone, '208:37').members)
+  const order = sortedInstances(work2, itemAt(work2.resources, clone, '209:37').members)
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
       clone,
-      alter(itemAt(work2.resources, clone, '209:3'), {
+      alter(itemAt(work2.resources, clone, '210:3'), {
         members: new List<number>(
           sortBy(
             order.items,
-            i4 => [negate(itemAt(work2.resources, i4, '209:58').promotion), negate(roleOf(work2, i4))],
+            i4 => [negate(itemAt(work2.resources, i4, '210:58').promotion), negate(roleOf(work2, i4))],
           ),
         ),
       }),
-      '209:3',
+      '210:3',
     ),
   })
   return work2
@@ -547,18 +547,18 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
 
 /**
  * Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
- * (spec/policy/assign/promotion.mu:213)
+ * (spec/policy/assign/promotion.mu:214)
  */
 export function setFinalPriority(work: Work_, clone: number, i: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, i, '214:18')
+  const resource = itemAt(work2.resources, i, '215:18')
   if (!resource.managed && resource.next === promoted) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         i,
-        alter(itemAt(work2.resources, i, '216:5'), { promotion: infinity }),
-        '216:5',
+        alter(itemAt(work2.resources, i, '217:5'), { promotion: infinity }),
+        '217:5',
       ),
     })
     return work2
@@ -569,8 +569,8 @@ export function setFinalPriority(work: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work2.resources,
         i,
-        alter(itemAt(work2.resources, i, '220:13'), { promotion: negate(infinity) }),
-        '220:13',
+        alter(itemAt(work2.resources, i, '221:13'), { promotion: negate(infinity) }),
+        '221:13',
       ),
     })
   } else {
@@ -579,10 +579,10 @@ export function setFinalPriority(work: Work_, clone: number, i: number): Work_ {
         resources: replaceAt(
           work2.resources,
           i,
-          alter(itemAt(work2.resources, i, '223:9'), {
-            promotion: itemAt(itemAt(work2.resources, clone, '223:48').scores, h, '223:48') ?? 0,
+          alter(itemAt(work2.resources, i, '224:9'), {
+            promotion: itemAt(itemAt(work2.resources, clone, '224:48').scores, h, '224:48') ?? 0,
           }),
-          '223:9',
+          '224:9',
         ),
       })
     }

@@ -190,17 +190,17 @@ export function addUtilization(
           }
         }
       } else {
-        const near = new List<number>(
+        const linkedGroups = new List<number>(
           resource.members.items.filter(
-            i => itemAt(work.resources, i, '105:65').members.items.some(m2 => has(all, m2))
+            i => itemAt(work.resources, i, '105:73').members.items.some(m2 => has(all, m2))
           ),
         )
-        for (const i2 of near.items) {
+        for (const i2 of linkedGroups.items) {
           if (!has(all, i2)) {
             sum2 = addUtilization(work, i2, all, sum2)
           }
         }
-        if (size(near) === 0 && !resource.members.items.some(i3 => has(all, i3))) {
+        if (size(linkedGroups) === 0 && !resource.members.items.some(i3 => has(all, i3))) {
           for (const i4 of take(resource.members, 1).items) {
             sum2 = addUtilization(work, i4, all, sum2)
           }

@@ -427,8 +427,8 @@ export function addedScores(
 }
 
 /**
- * Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
- * primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
+ * Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if its magnitude exceeds
+ * the primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
  * (spec/policy/constraints/colocations.mu:260)
  */
 export function addWeightedScore(

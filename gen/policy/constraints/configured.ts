@@ -120,7 +120,8 @@ export function applyConstraints(work: Work_): Work_ {
 
 /**
  * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
- * but only if history records an instance under the bare name. (spec/policy/constraints/configured.mu:82)
+ * but only if history records an instance without an instance number. A constraint that resolves to None is dropped.
+ * (spec/policy/constraints/configured.mu:82)
  */
 export function resolveEntry(work: Work_, e: number): number | null {
   const all = new List<number>(

@@ -12,8 +12,8 @@ import { banFromRemoteNodes } from '../../policy/unpack/remotes.ts'
 
 /**
  * Implicit constraints for a resource that runs inside another (the `container` meta-attribute, guest nodes and bundles). It is
- * colocated with its container, starts after it and stops before it. If the container provides a guest node, the resource is
- * restricted to that node instead.
+ * colocated with its container, starts after it and stops before it. If the container provides a guest node, any resource
+ * other than the guest's connection is restricted to that node instead.
  */
 
 const file = 'spec/policy/constraints/containers.mu'

@@ -141,22 +141,25 @@ export function orderGroupActions(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** spec/policy/constraints/implicit.mu:70 */
+/**
+ * Constrains a group and its members. Active members of an ordered group stop in reverse order, even across an inactive member.
+ * (spec/policy/constraints/implicit.mu:71)
+ */
 export function constrainGroup(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       work2 = orderGroupActions(work2, r)
-      const promotable = itemAt(work2.resources, topOf(work2, r), '72:20').promotable
+      const promotable = itemAt(work2.resources, topOf(work2, r), '73:20').promotable
       let previous: number | null = null as number | null
       let lastActive: number | null = null as number | null
-      for (const m of itemAt(work2.resources, r, '75:12').members.items) {
+      for (const m of itemAt(work2.resources, r, '76:12').members.items) {
         work2 = constrainMember(constrainResource(work2, m), r, m, previous, promotable)
-        if (size(itemAt(work2.resources, m, '77:8').active) !== 0) {
+        if (size(itemAt(work2.resources, m, '78:8').active) !== 0) {
           matched: {
             if (previous !== null) {
               const b = previous
-              if (ordered(work2, r) && size(itemAt(work2.resources, b, '78:55').active) === 0 && lastActive !== null) {
+              if (ordered(work2, r) && size(itemAt(work2.resources, b, '79:55').active) === 0 && lastActive !== null) {
                 work2 = orderTasks(work2, m, 'Stop', lastActive ?? b, 'Stop', Bond$After)
                 break matched
               }
@@ -171,13 +174,13 @@ export function constrainGroup(work: Work_, r: number): Work_ {
       }
       return work2
     },
-    '70:1',
+    '71:1',
   )
 }
 
 /**
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
- * (spec/policy/constraints/implicit.mu:88)
+ * (spec/policy/constraints/implicit.mu:89)
  */
 export function constrainMember(
   work: Work_,
@@ -188,9 +191,9 @@ export function constrainMember(
 ): Work_ {
   let work2: Work_ = work
   const isOrdered = ordered(work2, r)
-  const leads = isOrdered && previous === null
-  const stopFlags = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
-  const stoppedFlags = leads ? Bond$Implies : Bond$ShowsNext
+  const isFirstOfOrdered = isOrdered && previous === null
+  const stopFlags = isFirstOfOrdered ? Bond$After$ShowsFirst : Bond$ShowsFirst
+  const stoppedFlags = isFirstOfOrdered ? Bond$Implies : Bond$ShowsNext
   const startedFlags = Bond$Blocks$Implies$ShowsNext
   const unorderedFlags = Bond$Implies$Blocks$ShowsFirst
   if (previous !== null && colocated(work2, r)) {
@@ -217,25 +220,25 @@ export function constrainMember(
 
 /**
  * The implicit colocation of a group member with the previous member.
- * (spec/policy/constraints/implicit.mu:120)
+ * (spec/policy/constraints/implicit.mu:121)
  */
 export function memberColocation(work: Work_, m: number, before2: number): Pull {
   return alter(mandatoryColocation('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '125:40').critical,
+    influence: itemAt(work.resources, m, '126:40').critical,
   })
 }
 
 /**
  * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
- * (spec/policy/constraints/implicit.mu:128)
+ * (spec/policy/constraints/implicit.mu:129)
  */
 export function orderAfterPrevious(work: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
   work2 = orderTasks(work2, m, 'Stop', b, 'Stop', Bond$After$Restarts)
-  if (size(itemAt(work2.resources, m, '131:6').active) !== 0 &&
-    size(itemAt(work2.resources, b, '131:41').active) === 0) {
+  if (size(itemAt(work2.resources, m, '132:6').active) !== 0 &&
+    size(itemAt(work2.resources, b, '132:41').active) === 0) {
     work2 = orderTasks(work2, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
@@ -248,7 +251,7 @@ export function orderAfterPrevious(work: Work_, b: number, m: number, promotable
 
 /**
  * Orders a clone's pseudo-actions, and the actions of its instances between them.
- * (spec/policy/constraints/implicit.mu:140)
+ * (spec/policy/constraints/implicit.mu:141)
  */
 export function constrainClone(work: Work_, r: number): Work_ {
   return nested(
@@ -257,21 +260,21 @@ export function constrainClone(work: Work_, r: number): Work_ {
       work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
       work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
       work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
-      const promotable = itemAt(work2.resources, r, '144:20').promotable
+      const promotable = itemAt(work2.resources, r, '145:20').promotable
       if (promotable) {
         work2 = orderTasks(work2, r, 'Demoted', r, 'Stop', Bond$After)
         work2 = orderTasks(work2, r, 'Running', r, 'Promote', Bond$Blocks)
       }
-      const members = itemAt(work2.resources, r, '149:17').members
+      const members = itemAt(work2.resources, r, '150:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '151:13')
+        const i = itemAt(members, at2, '152:13')
         work2 = constrainResource(work2, i)
         work2 = orderTasks(work2, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
         work2 = orderTasks(work2, i, 'Start', r, 'Running', Bond$ShowsNext)
         work2 = orderTasks(work2, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
         work2 = orderTasks(work2, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
         if (ordered(work2, r)) {
-          for (const later of drop(members, int(at2 + 1, '158:34')).items) {
+          for (const later of drop(members, int(at2 + 1, '159:34')).items) {
             work2 = orderTasks(work2, i, 'Start', later, 'Start', Bond$After)
             work2 = orderTasks(work2, later, 'Stop', i, 'Stop', Bond$After)
           }
@@ -280,13 +283,13 @@ export function constrainClone(work: Work_, r: number): Work_ {
       work2 = promotable ? constrainPromotable(work2, r) : work2
       return work2
     },
-    '140:1',
+    '141:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
- * (spec/policy/constraints/implicit.mu:168)
+ * (spec/policy/constraints/implicit.mu:169)
  */
 export function orderRoleChanges(work: Work_, r: number): Work_ {
   let work2: Work_ = work
@@ -298,24 +301,24 @@ export function orderRoleChanges(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** spec/policy/constraints/implicit.mu:176 */
+/** spec/policy/constraints/implicit.mu:177 */
 export function constrainBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, r, '177:12').replicas.items) {
+      for (const p of itemAt(work2.resources, r, '178:12').replicas.items) {
         work2 = constrainReplica(work2, r, p)
       }
       work2 = given(cloneIn(work2, r), it => it !== null ? orderInnerClone(work2, r, it) : work2)
       return work2
     },
-    '176:1',
+    '177:1',
   )
 }
 
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
- * (spec/policy/constraints/implicit.mu:185)
+ * (spec/policy/constraints/implicit.mu:186)
  */
 export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
@@ -346,13 +349,13 @@ export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
       if (c !== null) return constrainResource(work, c)
       return work
     },
-    '185:1',
+    '186:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
- * (spec/policy/constraints/implicit.mu:211)
+ * (spec/policy/constraints/implicit.mu:212)
  */
 export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
   return nested(
@@ -362,7 +365,7 @@ export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
       work2 = orderTasks(work2, clone, 'Running', r, 'Running', Bond$ShowsNext)
       work2 = orderTasks(work2, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
       work2 = constrainResource(orderTasks(work2, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
-      if (!itemAt(work2.resources, clone, '216:10').promotable) {
+      if (!itemAt(work2.resources, clone, '217:10').promotable) {
         return work2
       }
       work2 = orderTasks(
@@ -379,19 +382,19 @@ export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
       work2 = orderTasks(work2, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
       return work2
     },
-    '211:1',
+    '212:1',
   )
 }
 
 /**
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
- * `ordered`. (spec/policy/constraints/implicit.mu:233)
+ * `ordered`. (spec/policy/constraints/implicit.mu:234)
  */
 export function constrainPromotable(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderRoleChanges(work2, r)
   let previous: number | null = null as number | null
-  for (const i of itemAt(work2.resources, r, '236:12').members.items) {
+  for (const i of itemAt(work2.resources, r, '237:12').members.items) {
     work2 = orderTasks(work2, i, 'Demote', i, 'Promote', Bond$After)
     work2 = orderTasks(work2, r, 'Promote', i, 'Promote', Bond$After)
     work2 = orderTasks(work2, i, 'Promote', r, 'Promoted', Bond$After)

@@ -12,7 +12,7 @@ import { textValue } from '../../policy/values.ts'
 
 /**
  * Shutdown locks: a resource that was active on a node that shut down cleanly stays stopped until the node returns, instead of
- * moving. This implements shutdown-lock and shutdown-lock-limit.
+ * moving. This implements shutdown-lock and shutdown-lock-limit. The CIB reader copies a lock from history into `#locked-*`.
  */
 
 const file = 'spec/policy/constraints/locks.mu'

@@ -53,7 +53,7 @@ export function applyTicket(given2: Work_, t: Ticket): Work_ {
 
 /**
  * Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
- * Otherwise the resource is banned, unless only its promotion depends on the ticket.
+ * Otherwise the resource is banned, unless only its promotion depends on the ticket (see `ticketForbidsPromotion`).
  * (spec/policy/constraints/tickets.mu:30)
  */
 export function applyTicketLoss(work: Work_, r: number, t: Ticket): Work_ {

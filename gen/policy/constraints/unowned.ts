@@ -12,7 +12,7 @@ import { type Resource, type Work_, promoted, topOf } from '../../policy/state.t
 /**
  * Constraints on not owning a ticket, written `ticket="not.NAME"`: an extension of Pacemaker's `rsc_ticket`. A resource that
  * needs a ticket and one that needs its absence are opposites: neither starts until the other has stopped. A site therefore
- * counts as not owning the ticket only after the confirmed stop.
+ * counts as not owning the ticket only once its resources that need the ticket have stopped.
  */
 
 const file = 'spec/policy/constraints/unowned.mu'
@@ -119,8 +119,9 @@ export function waitingIn(work: Work_): List<Ticket> {
 }
 
 /**
- * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
- * deadline, so it never causes fencing or a freeze. (spec/policy/constraints/unowned.mu:59)
+ * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant never causes
+ * fencing or a freeze: a constraint on the promoted role demotes unless its loss-policy is stop, and any other constraint stops.
+ * (spec/policy/constraints/unowned.mu:59)
  */
 export function applyUnownedTickets(work: Work_): Work_ {
   let work2: Work_ = work

@@ -50,8 +50,8 @@ export function probesOf(work: Work_, r: number): List<number> {
 }
 
 /**
- * Collects the probe orderings. This must precede `propagateActionFlags`, which replaces relations. They are added after it,
- * because most of them concern actions that turn out to be optional.
+ * Collects the probe orderings. This must precede `propagateActionFlags`, which redirects relations to the completion of a
+ * collective. The orderings are added after it, because most of them concern actions that turn out to be optional.
  * (spec/policy/graph/probe-orderings.mu:21)
  */
 export function collectProbeOrderings(work: Work_): List<Caution> {

@@ -195,7 +195,7 @@ export function isValidRelation(work: Work_, relation: Tie): boolean {
 }
 
 /**
- * Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
+ * Whether the first action of a relation is an input of the second, even if it is not in the graph (the transition is then invalid).
  * (spec/policy/graph/synapses.mu:102)
  */
 export function isInput(work: Work_, relation: Tie): boolean {

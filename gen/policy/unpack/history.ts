@@ -301,41 +301,43 @@ export function recordHistoryNumber(given2: Found, history: History): Found {
 
 /**
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
- * from the first inactive instance, or else from a new orphan instance. (spec/policy/unpack/history.mu:162)
+ * from the first inactive instance, or else from a new orphan instance. An orphan is also used for a second copy on one node, and
+ * may be used on an offline or unclean node if the resource needs no fencing, so that the configured instance can start elsewhere.
+ * (spec/policy/unpack/history.mu:163)
  */
 export function findAnonymousInstance(given2: Work_, clone: number, h: number, name2: string): Found {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
-  let skip: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '166:12').members.items) {
-    if (here === null && !canSkipInstance(itemAt(given2.resources, i, '167:45'), h, inactive !== null)) {
+  let isSecondCopy: boolean = false as boolean
+  for (const i of itemAt(given2.resources, clone, '167:12').members.items) {
+    if (here === null && !canSkipInstance(itemAt(given2.resources, i, '168:45'), h, inactive !== null)) {
       const r = memberNamed(given2, i, name2)
       const at2 = activeOrPendingNodes(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '171:12') === h) {
-          if (size(itemAt(given2.resources, r, '172:14').active) === 0) {
+        if (itemAt(at2, 0, '172:12') === h) {
+          if (size(itemAt(given2.resources, r, '173:14').active) === 0) {
             here = r
           } else {
-            skip = true as boolean
+            isSecondCopy = true as boolean
           }
         }
-      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '174:55').blocked) {
-        if ((itemAt(given2.resources, r, '175:12').pendingAt ?? h) === h) {
+      } else if (!isSecondCopy && inactive === null && !itemAt(given2.resources, i, '175:63').blocked) {
+        if ((itemAt(given2.resources, r, '176:12').pendingAt ?? h) === h) {
           inactive = r
         }
       }
     }
   }
-  const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
-  const node = itemAt(given2.hosts, h, '180:14')
+  const chosen: number | null = (here === null && !isSecondCopy ? inactive : here) as number | null
+  const node = itemAt(given2.hosts, h, '181:14')
   const needsOrphan: boolean = chosen !== null
-    ? itemAt(given2.resources, chosen, '183:7').needs !== 'Fencing' &&
+    ? itemAt(given2.resources, chosen, '184:7').needs !== 'Fencing' &&
         (!node.online || node.unclean) &&
         node.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '186:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '186:71').removed
+            itemAt(given2.resources, clone, '187:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '187:71').removed
             ),
           ),
         ) !==
@@ -345,43 +347,43 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '191:35').entry, '191:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '192:35').entry, '192:15').members,
     0,
-    '191:15',
+    '192:15',
   )
   const made = size(given2.resources)
-  const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '193:66').members), true)
+  const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '194:66').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
  * Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
- * already `found`. (spec/policy/unpack/history.mu:199)
+ * already `found`. (spec/policy/unpack/history.mu:200)
  */
 export function canSkipInstance(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
-    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '201:81') !== h)
+    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '202:81') !== h)
 }
 
-/** spec/policy/unpack/history.mu:203 */
+/** spec/policy/unpack/history.mu:204 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '204:6').members) === 0
+  return size(itemAt(work.resources, r, '205:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '205:26').members.items.filter(
-            m => itemAt(work.resources, m, '205:58').name === name2
+          itemAt(work.resources, r, '206:26').members.items.filter(
+            m => itemAt(work.resources, m, '206:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:208) */
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:209) */
 export function activeOrPendingNodes(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '209:18')
+      const resource = itemAt(work.resources, r, '210:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
@@ -399,16 +401,16 @@ export function activeOrPendingNodes(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '208:1',
+    '209:1',
   )
 }
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/unpack/history.mu:223)
+ * stop-orphan-resources is false. (spec/policy/unpack/history.mu:224)
  */
 export function createOrphan(given2: Work_, history: History): Found {
-  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '224:49').members) !== 0)) {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '225:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -431,17 +433,17 @@ export function createOrphan(given2: Work_, history: History): Found {
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
   work = unpackResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '244:6').connects
+  const h = itemAt(work.resources, r2, '245:6').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '244:48'), { shutdown: true }), '244:48'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '245:48'), { shutdown: true }), '245:48'),
     })
   } else {}
   if (work.options.stopRemoved) {
     work = addScore(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '248:5'), { managed: false }), '248:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '249:5'), { managed: false }), '249:5'),
     })
   }
   return Found$({ work, resource: r2 })
@@ -449,13 +451,13 @@ export function createOrphan(given2: Work_, history: History): Found {
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/unpack/history.mu:254)
+ * (spec/policy/unpack/history.mu:255)
  */
 export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const before2 = itemAt(work2.resources, r, '255:16').role
+  const before2 = itemAt(work2.resources, r, '256:16').role
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '256:3'), { role: unknown_ }), '256:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '257:3'), { role: unknown_ }), '257:3'),
   })
   let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
@@ -463,20 +465,20 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
   }
   work2 = recordActiveMonitors(replay.work, r, h, history.outcomes)
   work2 = applyResourceState(work2, r, h, replay.remedy)
-  const target = itemAt(work2.resources, r, '261:16').target
-  const next = itemAt(work2.resources, r, '262:14').next
+  const target = itemAt(work2.resources, r, '262:16').target
+  const next = itemAt(work2.resources, r, '263:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '264:5'), { next: target }), '264:5'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '265:5'), { next: target }), '265:5'),
     })
   }
-  if (before2 > itemAt(work2.resources, r, '266:15').role) {
+  if (before2 > itemAt(work2.resources, r, '267:15').role) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '266:40'), { role: before2 }),
-        '266:40',
+        alter(itemAt(work2.resources, r, '267:40'), { role: before2 }),
+        '267:40',
       ),
     })
   }
@@ -485,16 +487,16 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
 
 /**
  * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/unpack/history.mu:270)
+ * (spec/policy/unpack/history.mu:271)
  */
 export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.hosts, h, '271:10').online) {
+  if (!itemAt(work2.hosts, h, '272:10').online) {
     return work2
   }
   const since = lastStartIndex(entries)
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '274:13')
+    const o = itemAt(entries, i, '275:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
       work2 = ensureAction(work2, r, monitorKey(o.interval), h, true).work
     }
@@ -504,7 +506,7 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:283)
+ * monitor implies one. (spec/policy/unpack/history.mu:284)
  */
 export function lastStartIndex(entries: List<Outcome>): number {
   let stop: number = -1
@@ -512,7 +514,7 @@ export function lastStartIndex(entries: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '289:13')
+    const o = itemAt(entries, i, '290:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -526,31 +528,31 @@ export function lastStartIndex(entries: List<Outcome>): number {
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '301:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '302:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:306)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:307)
  */
 export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.hosts, h, '307:14')
-  const isActive = itemAt(work2.resources, r, '308:18').role > stopped
-  if (itemAt(work2.resources, r, '309:6').role !== unknown_) {
+  const node = itemAt(work2.hosts, h, '308:14')
+  const isActive = itemAt(work2.resources, r, '309:18').role > stopped
+  if (itemAt(work2.resources, r, '310:6').role !== unknown_) {
     work2 = markProbed(work2, r, h)
   }
-  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '310:64').managed) {
+  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '311:64').managed) {
     work2 = recoverFromOfflineNode(work2, r, h)
   }
-  const recovery: string = itemAt(work2.hosts, h, '313:21').unclean ? 'ignore' : onFail
+  const recovery: string = itemAt(work2.hosts, h, '314:21').unclean ? 'ignore' : onFail
   work2 = applyOnFail(work2, r, h, recovery, isActive)
-  const n = itemAt(work2.resources, r, '315:6').connects
+  const n = itemAt(work2.resources, r, '316:6').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work2.resources, r, '315:50').failed && itemAt(work2.hosts, n, '315:79').unclean) {
+      if (itemAt(work2.resources, r, '316:50').failed && itemAt(work2.hosts, n, '316:79').unclean) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '316:5'), { heard: true }), '316:5'),
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '317:5'), { heard: true }), '317:5'),
         })
         break matched
       }
@@ -563,47 +565,47 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
     work2 = markActive(onFail === 'ignore' ? addNodePriority(work2, r, h) : work2, r, h)
     if (recovery !== 'ignore') {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '321:7'), { failed: true }), '321:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '322:7'), { failed: true }), '322:7'),
       })
       if (recovery !== 'demote' && recovery !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '322:57'), { stops: true }),
-            '322:57',
+            alter(itemAt(work2.resources, r, '323:57'), { stops: true }),
+            '323:57',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work2.acts, r, '325:14').items) {
-      if (itemAt(work2.actions, a, '326:10').task === 'Stop' && itemAt(work2.actions, a, '326:43').host === h) {
+    for (const a of itemAt(work2.acts, r, '326:14').items) {
+      if (itemAt(work2.actions, a, '327:10').task === 'Stop' && itemAt(work2.actions, a, '327:43').host === h) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '327:9'), { optional: true }), '327:9'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '328:9'), { optional: true }), '328:9'),
         })
       }
     }
-    if (itemAt(work2.resources, r, '330:8').alias !== null && itemAt(work2.resources, r, '330:44').number !== null) {
+    if (itemAt(work2.resources, r, '331:8').alias !== null && itemAt(work2.resources, r, '331:44').number !== null) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '331:7'), { renamed: false }),
-          '331:7',
+          alter(itemAt(work2.resources, r, '332:7'), { renamed: false }),
+          '332:7',
         ),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '332:7'), { alias: null }), '332:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '333:7'), { alias: null }), '333:7'),
       })
     }
   }
   work2 = given(
-    itemAt(work2.resources, r, '335:17').migration,
+    itemAt(work2.resources, r, '336:17').migration,
     it =>
       it !== null && (it.source === h &&
-        itemAt(work2.resources, r, '336:37').role === stopped &&
-        size(itemAt(work2.resources, r, '336:75').active) !== 0)
+        itemAt(work2.resources, r, '337:37').role === stopped &&
+        size(itemAt(work2.resources, r, '337:75').active) !== 0)
         ? setRole(work2, r, started)
         : work2,
   )
@@ -612,49 +614,49 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:344)
+ * count for the node of its container. (spec/policy/unpack/history.mu:345)
  */
 export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '345:18')
+  const resource = itemAt(work2.resources, r, '346:18')
   if (resource.priority === 0) {
     return work2
   }
   const nodes = given(
     containerOf(work2, h),
-    it => it !== null ? itemAt(work2.resources, it, '348:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work2.resources, it, '349:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
         n,
-        alter(itemAt(work2.hosts, n, '352:5'), {
+        alter(itemAt(work2.hosts, n, '353:5'), {
           importance: int(
-            int(itemAt(work2.hosts, n, '352:31').importance + resource.priority, '352:31') +
+            int(itemAt(work2.hosts, n, '353:31').importance + resource.priority, '353:31') +
               (resource.role === promoted ? 1 : 0),
-            '352:31',
+            '353:31',
           ),
         }),
-        '352:5',
+        '353:5',
       ),
     })
   }
   return work2
 }
 
-/** spec/policy/unpack/history.mu:356 */
+/** spec/policy/unpack/history.mu:357 */
 export function setRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '356:61'), { role }), '356:61'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '357:61'), { role }), '357:61'),
   })
   return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:359)
+ * (spec/policy/unpack/history.mu:360)
  */
 export function markProbed(work: Work_, r: number, h: number): Work_ {
   return nested(
@@ -664,18 +666,18 @@ export function markProbed(work: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '360:3'), {
-            probed: union(itemAt(work2.resources, r, '360:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '361:3'), {
+            probed: union(itemAt(work2.resources, r, '361:31').probed, setOf<number>([h])),
           }),
-          '360:3',
+          '361:3',
         ),
       })
       work2 = given(
-        itemAt(work2.resources, r, '361:17').parent,
-        it => it !== null && !itemAt(work2.resources, r, '362:23').unique ? markProbed(work2, it, h) : work2,
+        itemAt(work2.resources, r, '362:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '363:23').unique ? markProbed(work2, it, h) : work2,
       )
       return work2
     },
-    '359:1',
+    '360:1',
   )
 }

@@ -26,7 +26,7 @@ export function nodeNamed(work: Work_, name2: string | null): number | null {
 }
 
 /**
- * Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending operation is the newest.
+ * Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending one (call ID -1) is the newest.
  * (spec/policy/unpack/migrations.mu:15)
  */
 export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {

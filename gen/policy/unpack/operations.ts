@@ -183,7 +183,7 @@ export function isSuccess(code: number): boolean {
 }
 
 /**
- * Applies failure-timeout to an entry. It expires only once the whole fail count has. With fencing and a reconnect_interval, a
+ * Applies failure-timeout to an entry. It expires only once the fail count has expired. With fencing and a reconnect_interval, a
  * connection's recurring monitor does not expire until its node has been fenced.
  * (spec/policy/unpack/operations.mu:92)
  */
@@ -581,8 +581,8 @@ export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail
   } else if (itemAt(replay.work.resources, r, '320:13').role < started) {
     replay = setRunningRole(replay)
   }
-  const pauses = onFail === 'reset' && itemAt(replay.work.resources, r, '323:38').pause > 0
-  const after: number = pauses ? stopped : roleAfter(o.task, onFail)
+  const waitsToReconnect = onFail === 'reset' && itemAt(replay.work.resources, r, '323:48').pause > 0
+  const after: number = waitsToReconnect ? stopped : roleAfter(o.task, onFail)
   if (after !== started && itemAt(replay.work.resources, r, '325:27').next < after) {
     replay = alter(replay, {
       work: alter(replay.work, {

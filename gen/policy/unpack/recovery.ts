@@ -23,14 +23,15 @@ const ConnectionFailed$ = maker<Cause>('kind')
 const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
 
 /**
- * Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there.
- * (spec/policy/unpack/recovery.mu:11)
+ * Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there. The internal
+ * values are reset (for a failed remote connection), container (restart-container) and ban (migrate).
+ * (spec/policy/unpack/recovery.mu:12)
  */
 export function applyOnFail(work: Work_, r: number, h: number, onFail: string, isActive: boolean): Work_ {
   let work2: Work_ = work
   if (onFail === 'demote') {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '14:7'), { failed: true }), '14:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '15:7'), { failed: true }), '15:7'),
     })
     work2 = ensureAction(work2, r, taskKey('Demote'), h, false).work
   } else if (onFail === 'fence') {
@@ -44,30 +45,30 @@ export function applyOnFail(work: Work_, r: number, h: number, onFail: string, i
       hosts: replaceAt(
         work2.hosts,
         h,
-        alter(itemAt(work2.hosts, h, '20:35'), { standby: true, failStandby: true }),
-        '20:18',
+        alter(itemAt(work2.hosts, h, '21:35'), { standby: true, failStandby: true }),
+        '21:18',
       ),
     })
   } else if (onFail === 'block') {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '22:7'), { managed: false }), '22:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '23:7'), { managed: false }), '23:7'),
     })
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '23:7'), { blocked: true }), '23:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '24:7'), { blocked: true }), '24:7'),
     })
   } else if (onFail === 'ban') {
     work2 = addScore(work2, r, h, negate(infinity), 'it failed there')
   } else if (onFail === 'stop') {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '26:15'), { next: stopped }), '26:15'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '27:15'), { next: stopped }), '27:15'),
     })
   } else if (onFail === 'restart') {
     if (isActive) {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '29:9'), { failed: true }), '29:9'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:9'), { failed: true }), '30:9'),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:9'), { stops: true }), '30:9'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '31:9'), { stops: true }), '31:9'),
       })
       work2 = ensureAction(work2, r, taskKey('Stop'), h, false).work
     }
@@ -79,22 +80,22 @@ export function applyOnFail(work: Work_, r: number, h: number, onFail: string, i
 
 /**
  * Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
- * reconnect_interval. (spec/policy/unpack/recovery.mu:40)
+ * reconnect_interval. (spec/policy/unpack/recovery.mu:41)
  */
 export function recoverConnection(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '41:3'), { failed: true }), '41:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { failed: true }), '42:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { stops: true }), '42:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '43:3'), { stops: true }), '43:3'),
   })
-  const n = itemAt(work2.resources, r, '43:6').connects
+  const n = itemAt(work2.resources, r, '44:6').connects
   matched: {
     if (n !== null) {
       if (work2.options.fencing &&
-        itemAt(work2.hosts, n, '45:9').reach === 'Remote' &&
-        !itemAt(work2.hosts, n, '46:13').fenced) {
+        itemAt(work2.hosts, n, '46:9').reach === 'Remote' &&
+        !itemAt(work2.hosts, n, '47:13').fenced) {
         work2 = markUnclean(work2, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
         break matched
       }
@@ -106,28 +107,28 @@ export function recoverConnection(work: Work_, r: number, h: number, isActive: b
   if (isActive) {
     work2 = ensureAction(work2, r, taskKey('Stop'), h, false).work
   }
-  if (itemAt(work2.resources, r, '50:6').pause > 0) {
+  if (itemAt(work2.resources, r, '51:6').pause > 0) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '50:48'), { next: stopped }), '50:48'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '51:48'), { next: stopped }), '51:48'),
     })
   }
   return work2
 }
 
-/** Recovers a resource by restarting its container. (spec/policy/unpack/recovery.mu:54) */
+/** Recovers a resource by restarting its container. (spec/policy/unpack/recovery.mu:55) */
 export function recoverContainer(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '55:3'), { failed: true }), '55:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '56:3'), { failed: true }), '56:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '56:3'), { stops: true }), '56:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '57:3'), { stops: true }), '57:3'),
   })
   work2 = given(
-    itemAt(work2.resources, r, '57:17').container,
+    itemAt(work2.resources, r, '58:17').container,
     it =>
       it !== null
-        ? itemAt(work2.resources, r, '59:10').bundle !== null
+        ? itemAt(work2.resources, r, '60:10').bundle !== null
             ? alter(work2, { broken: append(work2.broken, it) })
             : ensureAction(work2, it, taskKey('Stop'), h, false).work
         : isActive ? ensureAction(work2, r, taskKey('Stop'), h, false).work : work2,
@@ -137,28 +138,28 @@ export function recoverContainer(work: Work_, r: number, h: number, isActive: bo
 
 /**
  * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
- * if fencing is enabled. (spec/policy/unpack/recovery.mu:67)
+ * if fencing is enabled. (spec/policy/unpack/recovery.mu:68)
  */
 export function recoverFromOfflineNode(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const it = itemAt(work2.hosts, h, '68:9').reach
+  const it = itemAt(work2.hosts, h, '69:9').reach
   if (it === 'Guest') {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '70:7'), { failed: true }), '70:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:7'), { failed: true }), '71:7'),
     })
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:7'), { stops: true }), '71:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '72:7'), { stops: true }), '72:7'),
     })
     work2 = markUnclean(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
   } else {
     if (work2.options.fencing) {
       const fails: boolean = given(
-        itemAt(work2.hosts, h, '76:27').connection,
-        it2 => it2 !== null ? itemAt(work2.resources, it2, '77:22').failed : true,
+        itemAt(work2.hosts, h, '77:27').connection,
+        it2 => it2 !== null ? itemAt(work2.resources, it2, '78:22').failed : true,
       )
       if (!fails) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '81:24'), { heard: false }), '81:24'),
+          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '82:24'), { heard: false }), '82:24'),
         })
       }
       work2 = markUnclean(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))

@@ -171,7 +171,8 @@ export function discardTransientState(work: Work_, h: number): Work_ {
 
 /**
  * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
- * resources. (spec/policy/unpack/remotes.mu:102)
+ * resources. The container's ID is the name of the node attribute whose value is `#launcher`, because values lose their case.
+ * (spec/policy/unpack/remotes.mu:102)
  */
 export function linkRemovedGuests(given2: Work_): Work_ {
   let work: Work_ = given2

@@ -17,7 +17,10 @@ const { itemAt, replaceAt } = partialOps(file)
 
 const Replica$ = maker<Replica>('container', 'address', 'connection', 'instance', 'host')
 
-/** Groups the members of a bundle by their replica number. (spec/policy/unpack/replicas.mu:9) */
+/**
+ * Groups the members of a bundle into replicas. The CIB reader creates them, and labels them with `#replica` (a number) and `#part`.
+ * (spec/policy/unpack/replicas.mu:9)
+ */
 export function linkReplicas(given2: Work_, bundle: number): Work_ {
   let work: Work_ = given2
   const members = itemAt(given2.resources, bundle, '11:17').members

@@ -33,7 +33,8 @@ import {
 
 /**
  * Creates resources and clone instances from the CIB. This implements the resource meta-attributes, with their inheritance from
- * parents and rsc_defaults, and the clone options of Pacemaker Explained. Names that begin with # are added by the CIB reader.
+ * parents and rsc_defaults, and the clone options of Pacemaker Explained. Names that begin with # are added by the CIB reader:
+ * `#pause` is reconnect_interval, `#container` is the container's CIB entry, and `#former` marks a removed remote node.
  */
 
 const file = 'spec/policy/unpack/resources.mu'
@@ -101,7 +102,7 @@ const Resource$ = maker<Resource>(
 
 /**
  * Appends the resource for CIB entry `e`, with all its members or instances.
- * (spec/policy/unpack/resources.mu:11)
+ * (spec/policy/unpack/resources.mu:12)
  */
 export function unpackResource(
   given2: Work_,
@@ -114,11 +115,11 @@ export function unpackResource(
     () => {
       return addResource(given2, alter(resourceOf(given2, e, parent, number2), { removed }))
     },
-    '11:1',
+    '12:1',
   )
 }
 
-/** spec/policy/unpack/resources.mu:14 */
+/** spec/policy/unpack/resources.mu:15 */
 export function addResource(work: Work_, resource: Resource): Work_ {
   return nested(
     () => {
@@ -130,9 +131,9 @@ export function addResource(work: Work_, resource: Resource): Work_ {
         wishes: append(work2.wishes, noIndices),
         followers: append(work2.followers, noIndices),
       })
-      const entry = valueAt(work2.entries, resource.name, '22:15')
+      const entry = valueAt(work2.entries, resource.name, '23:15')
       work2 = alter(work2, {
-        namesakes: replaceAt(work2.namesakes, entry, append(itemAt(work2.namesakes, entry, '23:42'), r), '23:3'),
+        namesakes: replaceAt(work2.namesakes, entry, append(itemAt(work2.namesakes, entry, '24:42'), r), '24:3'),
       })
       const p = resource.parent
       if (p !== null) {
@@ -140,10 +141,10 @@ export function addResource(work: Work_, resource: Resource): Work_ {
           resources: replaceAt(
             work2.resources,
             p,
-            alter(itemAt(work2.resources, p, '25:16'), {
-              members: append(itemAt(work2.resources, p, '25:52').members, r),
+            alter(itemAt(work2.resources, p, '26:16'), {
+              members: append(itemAt(work2.resources, p, '26:52').members, r),
             }),
-            '25:16',
+            '26:16',
           ),
         })
       } else {
@@ -152,23 +153,23 @@ export function addResource(work: Work_, resource: Resource): Work_ {
       const h = resource.connects
       if (h !== null) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '29:5'), { connection: r }), '29:5'),
+          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '30:5'), { connection: r }), '30:5'),
         })
         work2 = alter(work2, {
           hosts: replaceAt(
             work2.hosts,
             h,
-            alter(itemAt(work2.hosts, h, '31:5'), {
-              unclean: work2.options.startupFencing && itemAt(work2.hosts, h, '31:62').reach === 'Remote',
+            alter(itemAt(work2.hosts, h, '32:5'), {
+              unclean: work2.options.startupFencing && itemAt(work2.hosts, h, '32:62').reach === 'Remote',
             }),
-            '31:5',
+            '32:5',
           ),
         })
       } else {}
-      const members = itemAt(work2.cib.resources, resource.entry, '33:17').members
+      const members = itemAt(work2.cib.resources, resource.entry, '34:17').members
       if (resource.sort === 'Clone') {
-        const instance = resourceOf(work2, itemAt(members, 0, '35:37'), r, 0)
-        for (const i of range(0, int(Math.max(1, cloneMax(work2, r)) - 1, '36:19'), '36:14').items) {
+        const instance = resourceOf(work2, itemAt(members, 0, '36:37'), r, 0)
+        for (const i of range(0, int(Math.max(1, cloneMax(work2, r)) - 1, '37:19'), '37:14').items) {
           work2 = addResource(work2, alter(instance, { number: i }))
         }
       } else {
@@ -179,25 +180,25 @@ export function addResource(work: Work_, resource: Resource): Work_ {
       work2 = resource.sort === 'Bundle' ? linkReplicas(work2, r) : work2
       return work2
     },
-    '14:1',
+    '15:1',
   )
 }
 
 /**
  * The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.
- * (spec/policy/unpack/resources.mu:46)
+ * (spec/policy/unpack/resources.mu:47)
  */
 export function resourceOf(work: Work_, e: number, parent: number | null, number2: number | null): Resource {
-  const entry = itemAt(work.cib.resources, e, '47:15')
+  const entry = itemAt(work.cib.resources, e, '48:15')
   const options = work.options
   const meta = metaOf(work, entry, parent)
-  const isUnique: boolean = parent !== null && itemAt(work.resources, parent, '51:19').sort !== 'Bundle'
-    ? itemAt(work.resources, parent, '51:58').unique
+  const isUnique: boolean = parent !== null && itemAt(work.resources, parent, '52:19').sort !== 'Bundle'
+    ? itemAt(work.resources, parent, '52:58').unique
     : entry.sort !== 'Clone' || isGloballyUnique(work.cib, entry, meta)
   const maintenance = options.maintenance || boolValue(meta, 'maintenance', false)
   const device = entry.class === 'stonith'
   const connects = nodeOf(work, entry)
-  const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '58:16').reach === 'Remote' : false
+  const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '59:16').reach === 'Remote' : false
   const promotable = boolValue(meta, 'promotable', false) && (entry.sort === 'Clone' || number2 !== null)
   return Resource$({
     name: entry.name,
@@ -230,9 +231,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     container: null,
     contents: List.of<number>(),
     bundle: parent !== null
-      ? itemAt(work.resources, parent, '93:21').sort === 'Bundle'
+      ? itemAt(work.resources, parent, '94:21').sort === 'Bundle'
           ? parent
-          : itemAt(work.resources, parent, '93:74').bundle
+          : itemAt(work.resources, parent, '94:74').bundle
       : null,
     replicas: List.of<Replica>(),
     inside: null,
@@ -275,7 +276,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
 
 /**
  * The node of a connection resource, which has the same name as the resource.
- * (spec/policy/unpack/resources.mu:136)
+ * (spec/policy/unpack/resources.mu:137)
  */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
@@ -283,14 +284,14 @@ export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '139:43').name === entry.name &&
-              itemAt(work.hosts, h, '139:80').reach !== 'Member'
+            h => itemAt(work.hosts, h, '140:43').name === entry.name &&
+              itemAt(work.hosts, h, '140:80').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/unpack/resources.mu:142 */
+/** spec/policy/unpack/resources.mu:143 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
@@ -298,31 +299,31 @@ export function numberOf(value: Value | null): number | null {
 
 /**
  * Links each primitive to the container that it runs in. The members of groups and clones inherit the setting.
- * (spec/policy/unpack/resources.mu:148)
+ * (spec/policy/unpack/resources.mu:149)
  */
 export function linkContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const containerEntry = numberOf(get(itemAt(given2.resources, r, '151:39').meta, '#container'))
-    if (containerEntry !== null && size(itemAt(given2.resources, r, '152:35').members) === 0) {
-      for (const c of itemAt(given2.namesakes, containerEntry ?? 0, '153:16').items) {
+    const containerEntry = numberOf(get(itemAt(given2.resources, r, '152:39').meta, '#container'))
+    if (containerEntry !== null && size(itemAt(given2.resources, r, '153:35').members) === 0) {
+      for (const c of itemAt(given2.namesakes, containerEntry ?? 0, '154:16').items) {
         if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '155:11'), { container: c }),
-              '155:11',
+              alter(itemAt(work.resources, r, '156:11'), { container: c }),
+              '156:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '156:11'), {
-                contents: append(itemAt(work.resources, c, '156:48').contents, r),
+              alter(itemAt(work.resources, c, '157:11'), {
+                contents: append(itemAt(work.resources, c, '157:48').contents, r),
               }),
-              '156:11',
+              '157:11',
             ),
           })
         }
@@ -332,23 +333,23 @@ export function linkContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/unpack/resources.mu:164 */
+/** spec/policy/unpack/resources.mu:165 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
 /**
  * The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
- * (spec/policy/unpack/resources.mu:167)
+ * (spec/policy/unpack/resources.mu:168)
  */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const context = alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '170:16').meta : emptyMap<string, Value>()
+  const inherited = parent !== null ? itemAt(work.resources, parent, '171:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, context)
   let ancestor: number | null = entry.parent
   for (let turn = 0; ancestor !== null; turn++) {
-    round(turn, 10, '175:3')
-    const e = itemAt(work.cib.resources, ancestor ?? 0, '176:13')
+    round(turn, 10, '176:3')
+    const e = itemAt(work.cib.resources, ancestor ?? 0, '177:13')
     own = merge(merged(e.meta, context), own)
     ancestor = e.parent
   }
@@ -357,28 +358,28 @@ export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null)
 
 /**
  * Whether a clone is globally unique. The default is true if clone-node-max is above 1.
- * (spec/policy/unpack/resources.mu:184)
+ * (spec/policy/unpack/resources.mu:185)
  */
 export function isGloballyUnique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   return boolValue(meta, 'globally-unique', scoreValue(meta, 'clone-node-max', 1) > 1) &&
     supportsUniqueClones(cib, clone)
 }
 
-/** Only OCF and fence agents support globally unique clones. (spec/policy/unpack/resources.mu:188) */
+/** Only OCF and fence agents support globally unique clones. (spec/policy/unpack/resources.mu:189) */
 export function supportsUniqueClones(cib: Cib, entry: ResourceEntry): boolean {
   return nested(
     () => {
       return size(entry.members) === 0
         ? entry.class === 'ocf' || entry.class === 'stonith'
-        : entry.members.items.every(m => supportsUniqueClones(cib, itemAt(cib.resources, m, '190:61')))
+        : entry.members.items.every(m => supportsUniqueClones(cib, itemAt(cib.resources, m, '191:61')))
     },
-    '188:1',
+    '189:1',
   )
 }
 
 /**
  * The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
- * (spec/policy/unpack/resources.mu:193)
+ * (spec/policy/unpack/resources.mu:194)
  */
 export function requiresOf(options: Options, requires: string, device: boolean): Need {
   if (requires === 'nothing') {
@@ -401,7 +402,7 @@ export function requiresOf(options: Options, requires: string, device: boolean):
 
 /**
  * The highest role that target-role allows, or `unknown` if there is no limit.
- * (spec/policy/unpack/resources.mu:203)
+ * (spec/policy/unpack/resources.mu:204)
  */
 export function targetRoleOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = textValue(meta, 'target-role', 'started')
@@ -413,10 +414,10 @@ export function targetRoleOf(meta: SortedMap<string, Value>, promotable: boolean
 
 /**
  * clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
- * of bundles that are configured after the clone. (spec/policy/unpack/resources.mu:213)
+ * of bundles that are configured after the clone. (spec/policy/unpack/resources.mu:214)
  */
 export function cloneMax(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '214:18')
+  const resource = itemAt(work.resources, clone, '215:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
@@ -435,46 +436,46 @@ export function cloneMax(work: Work_, clone: number): number {
 
 /**
  * clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host.
- * (spec/policy/unpack/resources.mu:230)
+ * (spec/policy/unpack/resources.mu:231)
  */
 export function cloneNodeMax(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '231:18')
+  const resource = itemAt(work.resources, clone, '232:18')
   if (resource.sort === 'Bundle') {
     return scoreValue(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, scoreValue(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/unpack/resources.mu:236 */
+/** spec/policy/unpack/resources.mu:237 */
 export function promotedMax(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '237:14').meta
+  const meta = itemAt(work.resources, clone, '238:14').meta
   return Math.max(0, scoreValue(meta, 'promoted-max', scoreValue(meta, 'master-max', 1)))
 }
 
-/** spec/policy/unpack/resources.mu:241 */
+/** spec/policy/unpack/resources.mu:242 */
 export function promotedNodeMax(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '242:14').meta
+  const meta = itemAt(work.resources, clone, '243:14').meta
   return Math.max(0, scoreValue(meta, 'promoted-node-max', scoreValue(meta, 'master-node-max', 1)))
 }
 
 /**
  * Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
- * (spec/policy/unpack/resources.mu:247)
+ * (spec/policy/unpack/resources.mu:248)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return boolValue(itemAt(work.resources, group, '247:66').meta, 'collocated', true)
+  return boolValue(itemAt(work.resources, group, '248:66').meta, 'collocated', true)
 }
 
-/** spec/policy/unpack/resources.mu:248 */
+/** spec/policy/unpack/resources.mu:249 */
 export function ordered(work: Work_, r: number): boolean {
   return boolValue(
-    itemAt(work.resources, r, '249:13').meta,
+    itemAt(work.resources, r, '250:13').meta,
     'ordered',
-    itemAt(work.resources, r, '249:48').sort === 'Group',
+    itemAt(work.resources, r, '250:48').sort === 'Group',
   )
 }
 
-/** spec/policy/unpack/resources.mu:250 */
+/** spec/policy/unpack/resources.mu:251 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return boolValue(itemAt(work.resources, clone, '250:68').meta, 'interleave', false)
+  return boolValue(itemAt(work.resources, clone, '251:68').meta, 'interleave', false)
 }

@@ -48,7 +48,7 @@ const { sum, within } = partialOps(file)
 
 /**
  * A copy is the set of the edits that led to it. Each is a power of two, so the sum is a digest. `discarded` are those that an
- * operator has given up by forcing. (spec/ticket/models/config-replication.mu:8)
+ * operator has discarded by forcing. (spec/ticket/models/config-replication.mu:8)
  */
 export type Copy = Rec & { readonly edits: SortedSet<number>; readonly discarded: SortedSet<number> }
 

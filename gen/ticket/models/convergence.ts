@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '73f422239be568dd574f6b0129ed1f200926c1dafbc6f7235bec1f6c83806b2e',
+  hash: 'dfe4a2076d0c3a90d2e8428a11ef08802d3cbcf0035b2d1c8e2b18ae970d1c0b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9fa1e3840178ffcf1ddedf0436b3537875880381d94d8dc2c90c980e9bb1c121',
+  hash: '766520cfee7d60cee14095d806e78d1d1423d71fb8032480fde13e35bc9cdb77',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -56,12 +56,12 @@ export type HeartbeatSent = Rec & { readonly kind: 'HeartbeatSent' }
 /** Emitted at the member that acknowledges. (spec/ticket/properties/captures.mu:10) */
 export type HeartbeatAcked = Rec & { readonly kind: 'HeartbeatAcked'; readonly owner: NodeId; readonly time: number }
 
-/** spec/ticket/properties/captures.mu:11 */
+/** Emitted at a member that sends a revoke or announces a release. (spec/ticket/properties/captures.mu:12) */
 export type TicketGivenBack = Rec & { readonly kind: 'TicketGivenBack' }
 
 /**
  * From `muster conform`, ahead of the signals of a recorded step: its time, by the clock of its node.
- * (spec/ticket/properties/captures.mu:41)
+ * (spec/ticket/properties/captures.mu:42)
  */
 export type RecordedAt = Rec & { readonly kind: 'RecordedAt'; readonly time: number }
 
@@ -141,20 +141,20 @@ function reactOfTicketLaws(name: string): Reaction<TicketLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/captures.mu:22 */
+/** spec/ticket/properties/captures.mu:23 */
 function onTicketWatched(x: TicketLawsWork, { members: count, lease: longest }: TicketWatched, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(0, count)
   state.lease = x.wrote(1, longest)
 }
 
-/** spec/ticket/properties/captures.mu:26 */
+/** spec/ticket/properties/captures.mu:27 */
 function onHeartbeatSent(x: TicketLawsWork, node: NodeId): void {
   const { state } = x
   state.acked = x.wrote(2, put(state.acked, node, setOf<NodeId>([node])))
 }
 
-/** spec/ticket/properties/captures.mu:27 */
+/** spec/ticket/properties/captures.mu:28 */
 function onHeartbeatAcked(x: TicketLawsWork, { owner, time }: HeartbeatAcked, node: NodeId): void {
   const { state } = x
   state.acked = x.wrote(
@@ -162,16 +162,16 @@ function onHeartbeatAcked(x: TicketLawsWork, { owner, time }: HeartbeatAcked, no
     put(state.acked, owner, union(get(state.acked, owner) ?? setOf<NodeId>([owner]), setOf<NodeId>([node]))),
   )
   // no majority yet
-  if (!x.asked(4, 2 * size(valueAt(state.acked, owner, '29:19')) > state.members)) return x.refuse(4)
+  if (!x.asked(4, 2 * size(valueAt(state.acked, owner, '30:19')) > state.members)) return x.refuse(4)
   state.owners = x.wrote(5, keepPairs(state.owners, (n, until) => n === owner || until === null || (until ?? 0) > time))
   x.assert(6, 'oneOwner', subset(keysOf(state.owners), setOf<NodeId>([owner])))
   state.owners = x.wrote(
     7,
-    put(state.owners, owner, given(state.lease, it => it === null ? null : int(time + it, '34:26'))),
+    put(state.owners, owner, given(state.lease, it => it === null ? null : int(time + it, '35:26'))),
   )
 }
 
-/** spec/ticket/properties/captures.mu:37 */
+/** spec/ticket/properties/captures.mu:38 */
 function onTicketGivenBack(x: TicketLawsWork, node: NodeId): void {
   const { state } = x
   state.owners = x.wrote(8, dropKeys(state.owners, setOf<NodeId>([node])))
@@ -184,15 +184,15 @@ const settingsOfTicketLaws: Settings<TicketLawsConfig> = {
 }
 
 const sitesOfTicketLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 23, column: 5, text: 'members := count', field: 'members' },
-  /* 1 */ { kind: 'assign', file, line: 24, column: 5, text: 'lease := longest', field: 'lease' },
-  /* 2 */ { kind: 'assign', file, line: 26, column: 30, text: 'acked[node] := { node }', field: 'acked' },
-  /* 3 */ { kind: 'assign', file, line: 28, column: 5, text: 'acked[owner] := (get(acked, owner) ?? { owner }) + { node }', field: 'acked' },
-  /* 4 */ { kind: 'when', file, line: 29, column: 10, text: '2 * size(acked[owner]) > members', reason: 'no majority yet' },
-  /* 5 */ { kind: 'assign', file, line: 30, column: 5, text: 'owners := { n: until for n, until in owners where n == owner or until == None or until ?? 0s > time }', field: 'owners' },
-  /* 6 */ { kind: 'assert', file, line: 31, column: 22, text: 'keys(owners) subset { owner }' },
-  /* 7 */ { kind: 'assign', file, line: 32, column: 5, text: 'owners[owner] := match lease { None => None Some(long) => Some(time + long) }', field: 'owners' },
-  /* 8 */ { kind: 'assign', file, line: 37, column: 32, text: 'owners := owners - { node }', field: 'owners' },
+  /* 0 */ { kind: 'assign', file, line: 24, column: 5, text: 'members := count', field: 'members' },
+  /* 1 */ { kind: 'assign', file, line: 25, column: 5, text: 'lease := longest', field: 'lease' },
+  /* 2 */ { kind: 'assign', file, line: 27, column: 30, text: 'acked[node] := { node }', field: 'acked' },
+  /* 3 */ { kind: 'assign', file, line: 29, column: 5, text: 'acked[owner] := (get(acked, owner) ?? { owner }) + { node }', field: 'acked' },
+  /* 4 */ { kind: 'when', file, line: 30, column: 10, text: '2 * size(acked[owner]) > members', reason: 'no majority yet' },
+  /* 5 */ { kind: 'assign', file, line: 31, column: 5, text: 'owners := { n: until for n, until in owners where n == owner or until == None or until ?? 0s > time }', field: 'owners' },
+  /* 6 */ { kind: 'assert', file, line: 32, column: 22, text: 'keys(owners) subset { owner }' },
+  /* 7 */ { kind: 'assign', file, line: 33, column: 5, text: 'owners[owner] := match lease { None => None Some(long) => Some(time + long) }', field: 'owners' },
+  /* 8 */ { kind: 'assign', file, line: 38, column: 32, text: 'owners := owners - { node }', field: 'owners' },
 ]
 
 const rulesOfTicketLaws: Rules<TicketLawsConfig, TicketLawsState> = {
@@ -215,7 +215,7 @@ const rulesOfTicketLaws: Rules<TicketLawsConfig, TicketLawsState> = {
   draft: (before, write) => produce<TicketLawsState, Open<TicketLawsState>>(before, write),
 }
 
-/** spec/ticket/properties/captures.mu:13 */
+/** spec/ticket/properties/captures.mu:14 */
 export const TicketLaws: Machine<TicketLawsConfig, TicketLawsState> = {
   kind: 'monitor',
   name: 'TicketLaws',
@@ -277,25 +277,25 @@ function reactOfGrantsApart(name: string): Reaction<GrantsApartWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/captures.mu:50 */
+/** spec/ticket/properties/captures.mu:51 */
 function onRecordedAt(x: GrantsApartWork, { time }: RecordedAt, node: NodeId): void {
   const { state } = x
   state.now = x.wrote(0, time)
 }
 
-/** spec/ticket/properties/captures.mu:51 */
+/** spec/ticket/properties/captures.mu:52 */
 function onDrainTicket(x: GrantsApartWork, { validFor }: DrainTicket, node: NodeId): void {
   const { state } = x
-  state.until = x.wrote(1, put(state.until, node, int(state.now + validFor, '51:53')))
+  state.until = x.wrote(1, put(state.until, node, int(state.now + validFor, '52:53')))
 }
 
-/** spec/ticket/properties/captures.mu:52 */
+/** spec/ticket/properties/captures.mu:53 */
 function onWriteTicket(x: GrantsApartWork, { granted, validFor }: WriteTicket, node: NodeId): void {
   const { state } = x
   state.until = x.wrote(2, dropKeys(state.until, setOf<NodeId>([node])))
   if (!x.asked(3, granted)) return x.refuse(3) // the ticket is revoked at that site
   x.assert(4, 'oneOwner', state.until.values.every(end => end <= state.now))
-  state.until = x.wrote(5, put(state.until, node, int(state.now + validFor, '56:20')))
+  state.until = x.wrote(5, put(state.until, node, int(state.now + validFor, '57:20')))
 }
 
 const settingsOfGrantsApart: Settings<GrantsApartConfig> = {
@@ -305,12 +305,12 @@ const settingsOfGrantsApart: Settings<GrantsApartConfig> = {
 }
 
 const sitesOfGrantsApart: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 50, column: 33, text: 'now := time', field: 'now' },
-  /* 1 */ { kind: 'assign', file, line: 51, column: 38, text: 'until[node] := now + validFor', field: 'until' },
-  /* 2 */ { kind: 'assign', file, line: 53, column: 5, text: 'until := until - { node }', field: 'until' },
-  /* 3 */ { kind: 'when', file, line: 54, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
-  /* 4 */ { kind: 'assert', file, line: 55, column: 22, text: 'forall _, end in until: end <= now' },
-  /* 5 */ { kind: 'assign', file, line: 56, column: 5, text: 'until[node] := now + validFor', field: 'until' },
+  /* 0 */ { kind: 'assign', file, line: 51, column: 33, text: 'now := time', field: 'now' },
+  /* 1 */ { kind: 'assign', file, line: 52, column: 38, text: 'until[node] := now + validFor', field: 'until' },
+  /* 2 */ { kind: 'assign', file, line: 54, column: 5, text: 'until := until - { node }', field: 'until' },
+  /* 3 */ { kind: 'when', file, line: 55, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
+  /* 4 */ { kind: 'assert', file, line: 56, column: 22, text: 'forall _, end in until: end <= now' },
+  /* 5 */ { kind: 'assign', file, line: 57, column: 5, text: 'until[node] := now + validFor', field: 'until' },
 ]
 
 const rulesOfGrantsApart: Rules<GrantsApartConfig, GrantsApartState> = {
@@ -325,7 +325,7 @@ const rulesOfGrantsApart: Rules<GrantsApartConfig, GrantsApartState> = {
 
 /**
  * For the traces of members. A site has the ticket until its member revokes it or the lease that it wrote ends, whether the member
- * runs, is paused or has died. (spec/ticket/properties/captures.mu:45)
+ * runs, is paused or has died. (spec/ticket/properties/captures.mu:46)
  */
 export const GrantsApart: Machine<GrantsApartConfig, GrantsApartState> = {
   kind: 'monitor',

@@ -27,7 +27,8 @@ import { type Answered, AnsweredShape, type Result, type WriteTicket, WriteTicke
  *
  * - A majority of the members is up and connected. Other members, and the clusters of sites, may stay down. For a manual ticket all
  * members are up, since they believe only a site's report about itself.
- * - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its conditions pass.
+ * - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its `attr-prereq` and
+ * `before-acquire-handler` pass.
  * - The ticket is in use: a grant has succeeded, and no revoke was requested since. A manual ticket never fails over.
  * - No owner has to keep the ticket for safety. It has to while its resources may be active and it cannot see them stop: its cluster
  * node was killed or lost quorum under the running member, left the resources running, or left other nodes behind; or a
@@ -38,7 +39,7 @@ const file = 'spec/ticket/properties/convergence.mu'
 
 /**
  * From the simulation, when faults have ended long enough ago and the assumptions hold.
- * (spec/ticket/properties/convergence.mu:23)
+ * (spec/ticket/properties/convergence.mu:24)
  */
 export type TicketSettled = Rec & {
   readonly kind: 'TicketSettled'
@@ -63,14 +64,14 @@ export const TicketSettledShape: RecordShape = {
 const More$ = maker<Result>('kind')
 const Revoking$ = maker<Result>('kind')
 
-/** `owners` has the owner that each member names. (spec/ticket/properties/convergence.mu:17) */
+/** `owners` has the owner that each member names. (spec/ticket/properties/convergence.mu:18) */
 export function agreeOnOwner(owners: SortedSet<NodeId | null>): boolean {
   return size(owners) <= 1
 }
 
 /**
  * `able` are the sites that can run the service, and `serving` those that have the ticket in their cluster.
- * (spec/ticket/properties/convergence.mu:20)
+ * (spec/ticket/properties/convergence.mu:21)
  */
 export function isServed(inUse: boolean, able: SortedSet<NodeId>, serving: SortedSet<NodeId>): boolean {
   return !inUse || size(able) === 0 || meets(able, serving)
@@ -108,7 +109,7 @@ function reactOfTicketConverges(name: string): Reaction<TicketConvergesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/convergence.mu:26 */
+/** spec/ticket/properties/convergence.mu:27 */
 function onTicketSettled(x: TicketConvergesWork, { owners, inUse, able, serving }: TicketSettled, node: NodeId): void {
   x.assert(0, 'agreedOnOwner', agreeOnOwner(owners))
   x.assert(1, 'servedSomewhere', isServed(inUse, able, serving))
@@ -121,8 +122,8 @@ const settingsOfTicketConverges: Settings<TicketConvergesConfig> = {
 }
 
 const sitesOfTicketConverges: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 27, column: 27, text: 'agreeOnOwner(owners)' },
-  /* 1 */ { kind: 'assert', file, line: 28, column: 29, text: 'isServed(inUse, able, serving)' },
+  /* 0 */ { kind: 'assert', file, line: 28, column: 27, text: 'agreeOnOwner(owners)' },
+  /* 1 */ { kind: 'assert', file, line: 29, column: 29, text: 'isServed(inUse, able, serving)' },
 ]
 
 const rulesOfTicketConverges: Rules<TicketConvergesConfig, TicketConvergesState> = {
@@ -132,7 +133,7 @@ const rulesOfTicketConverges: Rules<TicketConvergesConfig, TicketConvergesState>
   draft: (before, write) => produce<TicketConvergesState, Open<TicketConvergesState>>(before, write),
 }
 
-/** spec/ticket/properties/convergence.mu:25 */
+/** spec/ticket/properties/convergence.mu:26 */
 export const TicketConverges: Machine<TicketConvergesConfig, TicketConvergesState> = {
   kind: 'monitor',
   name: 'TicketConverges',
@@ -194,7 +195,7 @@ function reactOfTicketUse(name: string): Reaction<TicketUseWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/convergence.mu:39 */
+/** spec/ticket/properties/convergence.mu:40 */
 function onAnswered(x: TicketUseWork, { result }: Answered, node: NodeId): void {
   const { state } = x
   if (x.asked(0, same(result, More$({ kind: 'More' })))) {
@@ -205,7 +206,7 @@ function onAnswered(x: TicketUseWork, { result }: Answered, node: NodeId): void 
   state.inUse = x.wrote(4, false)
 }
 
-/** spec/ticket/properties/convergence.mu:45 */
+/** spec/ticket/properties/convergence.mu:46 */
 function onWriteTicket(x: TicketUseWork, { granted }: WriteTicket, node: NodeId): void {
   const { state } = x
   if (x.asked(5, granted && state.requestedAt === node)) {
@@ -220,13 +221,13 @@ const settingsOfTicketUse: Settings<TicketUseConfig> = {
 }
 
 const sitesOfTicketUse: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 40, column: 8, text: 'result == More' },
-  /* 1 */ { kind: 'assign', file, line: 40, column: 25, text: 'requestedAt := Some(node)', field: 'requestedAt' },
-  /* 2 */ { kind: 'when', file, line: 41, column: 10, text: 'result == Revoking', reason: 'no revoke has begun' },
-  /* 3 */ { kind: 'assign', file, line: 42, column: 5, text: 'requestedAt := None', field: 'requestedAt' },
-  /* 4 */ { kind: 'assign', file, line: 43, column: 5, text: 'inUse := false', field: 'inUse' },
-  /* 5 */ { kind: 'if', file, line: 46, column: 8, text: 'granted and requestedAt == Some(node)' },
-  /* 6 */ { kind: 'assign', file, line: 46, column: 48, text: 'inUse := true', field: 'inUse' },
+  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'result == More' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 25, text: 'requestedAt := Some(node)', field: 'requestedAt' },
+  /* 2 */ { kind: 'when', file, line: 42, column: 10, text: 'result == Revoking', reason: 'no revoke has begun' },
+  /* 3 */ { kind: 'assign', file, line: 43, column: 5, text: 'requestedAt := None', field: 'requestedAt' },
+  /* 4 */ { kind: 'assign', file, line: 44, column: 5, text: 'inUse := false', field: 'inUse' },
+  /* 5 */ { kind: 'if', file, line: 47, column: 8, text: 'granted and requestedAt == Some(node)' },
+  /* 6 */ { kind: 'assign', file, line: 47, column: 48, text: 'inUse := true', field: 'inUse' },
 ]
 
 const rulesOfTicketUse: Rules<TicketUseConfig, TicketUseState> = {
@@ -239,7 +240,7 @@ const rulesOfTicketUse: Rules<TicketUseConfig, TicketUseState> = {
   draft: (before, write) => produce<TicketUseState, Open<TicketUseState>>(before, write),
 }
 
-/** For models: whether the ticket is in use. (spec/ticket/properties/convergence.mu:33) */
+/** For models: whether the ticket is in use. (spec/ticket/properties/convergence.mu:34) */
 export const TicketUse: Machine<TicketUseConfig, TicketUseState> = {
   kind: 'monitor',
   name: 'TicketUse',

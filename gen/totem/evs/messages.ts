@@ -50,7 +50,8 @@ export type Entry = Rec & {
  * The regular token. `seq` is the highest sequence number assigned. `aru` starts at -1, below every sequence number, and `aruBy` is
  * the member that set it below `seq`. `missing` lists the retransmission requests. `fcc` (flow control count) counts the messages
  * sent in the last rotation, and `backlog` those still queued. `moreOld` is corosync's `retrans_flg`: a member still has messages of
- * an old ring to retransmit. (spec/totem/evs/messages.mu:33)
+ * an old ring to retransmit. `hop` is corosync's `token_seq`, which rises each time that the token is forwarded.
+ * (spec/totem/evs/messages.mu:33)
  */
 export type Token = Rec & {
   readonly kind: 'Token'

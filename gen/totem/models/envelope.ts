@@ -531,7 +531,7 @@ const rulesOfPromises: Rules<PromisesConfig, PromisesState> = {
   draft: (before, write) => produce<PromisesState, Open<PromisesState>>(before, write),
 }
 
-/** The safety properties of sealed datagrams. (spec/totem/models/envelope.mu:60) */
+/** The safety properties of encrypted datagrams. (spec/totem/models/envelope.mu:60) */
 export const Promises: Machine<PromisesConfig, PromisesState> = {
   kind: 'monitor',
   name: 'Promises',

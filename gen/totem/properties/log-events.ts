@@ -42,7 +42,7 @@ export type LogGap = Rec & { readonly kind: 'LogGap' }
 export type LogVotesChange = Rec & { readonly kind: 'LogVotesChange' }
 
 /**
- * The node has loaded its stored ring sequence number, and logs it as the id of its initial ring.
+ * The node has loaded its stored ring sequence number, and logs it as the id of its initial ring. `LogStored` writes a new number.
  * (spec/totem/properties/log-events.mu:26)
  */
 export type LogLoaded = Rec & { readonly kind: 'LogLoaded'; readonly ring: Ring }
@@ -70,7 +70,7 @@ export type LogLost = Rec & { readonly kind: 'LogLost'; readonly place: LogPlace
 
 /**
  * The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
- * (spec/totem/properties/log-events.mu:36)
+ * `place` is the member's index in its list, from 0. (spec/totem/properties/log-events.mu:37)
  */
 export type LogTransitional = Rec & {
   readonly kind: 'LogTransitional'
@@ -78,13 +78,13 @@ export type LogTransitional = Rec & {
   readonly member: NodeId
 }
 
-/** spec/totem/properties/log-events.mu:37 */
+/** spec/totem/properties/log-events.mu:38 */
 export type LogPosition = Rec & { readonly kind: 'LogPosition'; readonly place: number; readonly member: NodeId }
 
-/** spec/totem/properties/log-events.mu:38 */
+/** spec/totem/properties/log-events.mu:39 */
 export type LogPrevious = Rec & { readonly kind: 'LogPrevious'; readonly ring: Ring }
 
-/** A ring is installed. Lists that the log has cut off are None. (spec/totem/properties/log-events.mu:40) */
+/** A ring is installed. Lists that the log has cut off are None. (spec/totem/properties/log-events.mu:41) */
 export type LogFormed = Rec & {
   readonly kind: 'LogFormed'
   readonly ring: Ring
@@ -94,7 +94,7 @@ export type LogFormed = Rec & {
 
 /**
  * A ring is installed by corosync 2, which names rings by an address. `rep` is then no node id, but all members log the same value.
- * (spec/totem/properties/log-events.mu:42)
+ * (spec/totem/properties/log-events.mu:43)
  */
 export type LogFormedByAddress = Rec & {
   readonly kind: 'LogFormedByAddress'
@@ -103,46 +103,49 @@ export type LogFormedByAddress = Rec & {
   readonly left: SortedSet<NodeId> | null
 }
 
-/** spec/totem/properties/log-events.mu:43 */
+/**
+ * A member's leave message arrived (`LogLeaveHeard`), or members left the ring without one (`LogLeaveMissed`).
+ * (spec/totem/properties/log-events.mu:45)
+ */
 export type LogLeaveHeard = Rec & { readonly kind: 'LogLeaveHeard'; readonly member: NodeId }
 
-/** spec/totem/properties/log-events.mu:44 */
+/** spec/totem/properties/log-events.mu:46 */
 export type LogLeaveMissed = Rec & { readonly kind: 'LogLeaveMissed'; readonly failed: SortedSet<NodeId> }
 
 /**
  * The membership that the services synchronise with, and its difference from the last synchronised one.
- * (spec/totem/properties/log-events.mu:46)
+ * (spec/totem/properties/log-events.mu:48)
  */
 export type LogSyncMembers = Rec & { readonly kind: 'LogSyncMembers'; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/properties/log-events.mu:47 */
+/** spec/totem/properties/log-events.mu:49 */
 export type LogSyncJoined = Rec & { readonly kind: 'LogSyncJoined'; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/properties/log-events.mu:48 */
+/** spec/totem/properties/log-events.mu:50 */
 export type LogSyncLeft = Rec & { readonly kind: 'LogSyncLeft'; readonly members: SortedSet<NodeId> }
 
 /**
  * Synchronisation begins, the quorum service commits, and all services are done. Only detailed logs have the first two.
- * (spec/totem/properties/log-events.mu:50)
+ * (spec/totem/properties/log-events.mu:52)
  */
 export type LogSyncBegins = Rec & { readonly kind: 'LogSyncBegins' }
 
-/** spec/totem/properties/log-events.mu:51 */
+/** spec/totem/properties/log-events.mu:53 */
 export type LogSyncCommitted = Rec & { readonly kind: 'LogSyncCommitted' }
 
-/** spec/totem/properties/log-events.mu:52 */
+/** spec/totem/properties/log-events.mu:54 */
 export type LogSynced = Rec & { readonly kind: 'LogSynced' }
 
 /**
  * The node gains or loses quorum (`LogPrimary`), and reports the members that its quorum decision applies to (`LogMembers`).
- * (spec/totem/properties/log-events.mu:54)
+ * (spec/totem/properties/log-events.mu:56)
  */
 export type LogPrimary = Rec & { readonly kind: 'LogPrimary'; readonly primary: boolean }
 
-/** spec/totem/properties/log-events.mu:55 */
+/** spec/totem/properties/log-events.mu:57 */
 export type LogMembers = Rec & { readonly kind: 'LogMembers'; readonly members: SortedSet<NodeId> }
 
-/** A node's phase, as far as its log shows. (spec/totem/properties/log-events.mu:58) */
+/** A node's phase, as far as its log shows. (spec/totem/properties/log-events.mu:60) */
 export type LogPlace = 'Unsure' | 'Booting' | 'Gathering' | 'Committing' | 'Recovering' | 'Operating'
 
 export const LogOptionsShape: RecordShape = {

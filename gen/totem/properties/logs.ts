@@ -107,7 +107,7 @@ import { type Ring, RingShape } from '../../totem/types.ts'
 /**
  * Properties that the logs of every correct run of Totem and votequorum satisfy. They cover the lines that corosync 3.1 writes about
  * ring formation and quorum. `totem/properties/log-events` declares a signal for each kind of line, and `totem/properties/log-state`
- * the records that the monitor keeps.
+ * the records that the monitor keeps. It explains the fields of a node's record, which is `n` below, and of a ring's, which is `m`.
  *
  * A log shows less than a capture. Without `debug` it has the rings, the nodes that joined and left, and the quorum decisions. With
  * `debug` it also has each phase of ring formation. The monitor checks each line against the earlier lines of the same log, and
@@ -139,6 +139,9 @@ export interface LogLawsState {
    */
   readonly countsLeast: boolean
   readonly countsMost: boolean
+  /**
+   * `pair` means that two_node is set, and `halves` that auto_tie_breaker is, so that half of the votes may suffice.
+   */
   readonly pair: boolean
   readonly halves: boolean
   /** The options allow members of one ring to reach different quorum decisions. */
@@ -215,7 +218,7 @@ function react(name: string): Reaction<LogLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/logs.mu:42 */
+/** spec/totem/properties/logs.mu:43 */
 function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   const { state } = x
   const waits = options.waitForAll ?? options.twoNode
@@ -223,7 +226,7 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
     options.allowDownscale ||
     options.expectedVotesTracking ||
     options.device !== null
-  const configured = sum(options.votes.values, '46:22')
+  const configured = sum(options.votes.values, '47:22')
   state.votes = x.wrote(26, options.votes)
   state.expected = x.wrote(27, options.expectedVotes ?? configured)
   state.pair = x.wrote(28, options.twoNode)
@@ -233,14 +236,14 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   state.mayDiffer = x.wrote(32, shifts || state.halves || waits)
 }
 
-/** spec/totem/properties/logs.mu:56 */
+/** spec/totem/properties/logs.mu:57 */
 function onLogVotesChange(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.countsLeast = x.wrote(33, false)
   state.countsMost = x.wrote(34, false)
 }
 
-/** spec/totem/properties/logs.mu:61 */
+/** spec/totem/properties/logs.mu:62 */
 function onLogStart(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -266,15 +269,15 @@ function onLogStart(x: LogLawsWork, node: NodeId): void {
 
 /**
  * The ring that was being formed may still be logged as installed after the gap.
- * (spec/totem/properties/logs.mu:78)
+ * (spec/totem/properties/logs.mu:79)
  */
 function onLogGap(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
-  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '80:50') : n.seq)))
+  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '81:50') : n.seq)))
 }
 
-/** spec/totem/properties/logs.mu:85 */
+/** spec/totem/properties/logs.mu:86 */
 function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -283,7 +286,7 @@ function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   state.nodes = x.wrote(39, put(state.nodes, node, alter(n, { seq: ring.seq, ring })))
 }
 
-/** spec/totem/properties/logs.mu:92 */
+/** spec/totem/properties/logs.mu:93 */
 function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -291,7 +294,7 @@ function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   state.nodes = x.wrote(41, put(state.nodes, node, alter(n, { seq, stored: seq })))
 }
 
-/** spec/totem/properties/logs.mu:100 */
+/** spec/totem/properties/logs.mu:101 */
 function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -318,13 +321,13 @@ function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:117 */
+/** spec/totem/properties/logs.mu:118 */
 function onLogLost(x: LogLawsWork, { place }: LogLost, node: NodeId): void {
   const n = logged(x, node)
   x.assert(46, 'lostInItsPhase', mayBe(n, place))
 }
 
-/** spec/totem/properties/logs.mu:121 */
+/** spec/totem/properties/logs.mu:122 */
 function onLogCommit(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -346,7 +349,7 @@ function onLogCommit(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:134 */
+/** spec/totem/properties/logs.mu:135 */
 function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -369,7 +372,7 @@ function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:147 */
+/** spec/totem/properties/logs.mu:148 */
 function onLogOperational(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -380,7 +383,7 @@ function onLogOperational(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:155 */
+/** spec/totem/properties/logs.mu:156 */
 function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -397,7 +400,7 @@ function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, n
   }
 }
 
-/** spec/totem/properties/logs.mu:169 */
+/** spec/totem/properties/logs.mu:170 */
 function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -409,12 +412,12 @@ function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: Nod
   }
 }
 
-/** All members receive the same commit token. (spec/totem/properties/logs.mu:179) */
+/** All members receive the same commit token. (spec/totem/properties/logs.mu:180) */
 function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   if (x.asked(64, n.complete && size(n.positions) !== 0)) {
-    const member = itemAt(n.positions, size(n.positions) - 1, '182:20')
+    const member = itemAt(n.positions, size(n.positions) - 1, '183:20')
     x.assert(65, 'listedInRecovery', n.place === 'Recovering' && !has(keysOf(n.olds), member))
     x.assert(66, 'comesFromItsRing', member !== node || n.ring === null || same(n.ring, old))
     state.nodes = x.wrote(
@@ -423,7 +426,7 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
     )
     if (x.asked(68, n.stored >= 0)) {
       x.assert(69, 'ringIsNew', old.seq < n.stored)
-      const ring = Ring$({ rep: itemAt(n.positions, 0, '188:30'), seq: n.stored })
+      const ring = Ring$({ rep: itemAt(n.positions, 0, '189:30'), seq: n.stored })
       const m = ringRecord(x, ring)
       x.assert(70, 'oneCommitToken', same(get(m.olds, member) ?? old, old))
       x.assert(71, 'comesAsCommitted', has(setOf<Ring>([old, justStarted(member)]), get(m.from, member) ?? old))
@@ -432,13 +435,13 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
   }
 }
 
-/** spec/totem/properties/logs.mu:201 */
+/** spec/totem/properties/logs.mu:202 */
 function onLogSyncBegins(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.nodes = x.wrote(72, put(state.nodes, node, alter(logged(x, node), { detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:202 */
+/** spec/totem/properties/logs.mu:203 */
 function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -464,7 +467,7 @@ function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: Nod
   )
 }
 
-/** spec/totem/properties/logs.mu:223 */
+/** spec/totem/properties/logs.mu:224 */
 function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -475,7 +478,7 @@ function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeI
   state.nodes = x.wrote(82, put(state.nodes, node, alter(n, { came: members })))
 }
 
-/** spec/totem/properties/logs.mu:231 */
+/** spec/totem/properties/logs.mu:232 */
 function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -485,21 +488,21 @@ function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): 
   state.nodes = x.wrote(85, put(state.nodes, node, alter(n, { went: members })))
 }
 
-/** spec/totem/properties/logs.mu:251 */
+/** spec/totem/properties/logs.mu:252 */
 function onLogFormed(x: LogLawsWork, { ring, joined, left }: LogFormed, node: NodeId): void {
   const n = logged(x, node)
   if (x.asked(86, n.view !== null)) {
-    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '253:57'))
+    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '254:57'))
   }
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:256 */
+/** spec/totem/properties/logs.mu:257 */
 function onLogFormedByAddress(x: LogLawsWork, { ring, joined, left }: LogFormedByAddress, node: NodeId): void {
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:336 */
+/** spec/totem/properties/logs.mu:337 */
 function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -511,7 +514,7 @@ function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId
   }
 }
 
-/** spec/totem/properties/logs.mu:343 */
+/** spec/totem/properties/logs.mu:344 */
 function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -520,14 +523,14 @@ function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: Node
   state.nodes = x.wrote(92, put(state.nodes, node, alter(n, { owed: n.owed === null ? null : emptySet<NodeId>() })))
 }
 
-/** spec/totem/properties/logs.mu:352 */
+/** spec/totem/properties/logs.mu:353 */
 function onLogSyncCommitted(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   state.nodes = x.wrote(93, put(state.nodes, node, alter(n, { synced: n.view, done: true, detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:356 */
+/** spec/totem/properties/logs.mu:357 */
 function onLogSynced(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -536,7 +539,7 @@ function onLogSynced(x: LogLawsWork, node: NodeId): void {
   state.nodes = x.wrote(96, put(state.nodes, node, alter(n, { synced: n.view, done: true })))
 }
 
-/** spec/totem/properties/logs.mu:362 */
+/** spec/totem/properties/logs.mu:363 */
 function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -544,7 +547,7 @@ function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): vo
   state.nodes = x.wrote(98, put(state.nodes, node, alter(n, { quorate: primary })))
 }
 
-/** spec/totem/properties/logs.mu:367 */
+/** spec/totem/properties/logs.mu:368 */
 function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): void {
   const n = logged(x, node)
   x.assert(99, 'verdictOfTheRing', !differsFrom(n.view, members))
@@ -556,7 +559,7 @@ function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): vo
   }
 }
 
-/** spec/totem/properties/logs.mu:257 */
+/** spec/totem/properties/logs.mu:258 */
 function install(
   x: LogLawsWork,
   node: NodeId,
@@ -625,7 +628,7 @@ function install(
 
 /**
  * Checks that the new membership is the old one, minus the nodes that left, plus those that joined.
- * (spec/totem/properties/logs.mu:306)
+ * (spec/totem/properties/logs.mu:307)
  */
 function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
   const old = n.members
@@ -641,7 +644,7 @@ function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, wen
 
 /**
  * Records a node's previous ring. Two members must list each other as transitional exactly if they come from the same ring.
- * (spec/totem/properties/logs.mu:315)
+ * (spec/totem/properties/logs.mu:316)
  */
 function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
   const m = ringRecord(x, ring)
@@ -676,7 +679,7 @@ function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joine
   }
 }
 
-/** spec/totem/properties/logs.mu:374 */
+/** spec/totem/properties/logs.mu:375 */
 function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
   const { state } = x
   const ring = n.ring
@@ -687,13 +690,13 @@ function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet
       storeRing(x, ring, alter(m, { verdicts: merge(m.verdicts, mapOf<NodeId, boolean>([[node, quorate]])) }))
     }
   } else {}
-  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '383:17')
+  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '384:17')
   const needed = Math.max(
-    div(int(state.expected + 2, '385:23'), 2, '385:22'),
-    div(int(total + 2, '385:45'), 2, '385:44'),
+    div(int(state.expected + 2, '386:23'), 2, '386:22'),
+    div(int(total + 2, '386:45'), 2, '386:44'),
   )
   const most: number = state.pair && size(members) <= 2 ? 1 : needed
-  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '388:42')) : most
+  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '389:42')) : most
   if (x.asked(20, subset(members, keysOf(state.votes)))) {
     x.assert(21, 'quorateHasVotes', !state.countsLeast || !quorate || total >= least2)
     x.assert(22, 'votesMakeQuorate', !state.countsMost || quorate || total < most)
@@ -702,23 +705,23 @@ function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet
 
 /**
  * Stores a ring's record. At most 256 rings are kept, and those with the lowest sequence number are dropped first.
- * (spec/totem/properties/logs.mu:396)
+ * (spec/totem/properties/logs.mu:397)
  */
 function storeRing(x: LogLawsWork, ring: Ring, m: Met): void {
   const { state } = x
   if (x.asked(23, !has(state.rings, ring) && size(state.rings) >= 256)) {
-    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '398:18')
+    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '399:18')
     state.rings = x.wrote(24, keepPairs(state.rings, (r2, one) => r2.seq > edge))
   }
   state.rings = x.wrote(25, put(state.rings, ring, m))
 }
 
-/** spec/totem/properties/logs.mu:38 */
+/** spec/totem/properties/logs.mu:39 */
 function logged({ state }: LogLawsReading, node: NodeId): Logged {
   return get(state.nodes, node) ?? unknown_(-1)
 }
 
-/** spec/totem/properties/logs.mu:39 */
+/** spec/totem/properties/logs.mu:40 */
 function ringRecord({ state }: LogLawsReading, ring: Ring): Met {
   return get(state.rings, ring) ??
     Met$({
@@ -730,7 +733,7 @@ function ringRecord({ state }: LogLawsReading, ring: Ring): Met {
     })
 }
 
-/** spec/totem/properties/logs.mu:165 */
+/** spec/totem/properties/logs.mu:166 */
 function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
   if (all === null) return null
   return has(all, member)
@@ -738,13 +741,13 @@ function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
 
 /**
  * Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token.
- * (spec/totem/properties/logs.mu:197)
+ * (spec/totem/properties/logs.mu:198)
  */
 function isWhole(n: Logged): boolean {
   return n.complete && n.place === 'Recovering' && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Returns the transitional membership according to the commit token. (spec/totem/properties/logs.mu:220) */
+/** Returns the transitional membership according to the commit token. (spec/totem/properties/logs.mu:221) */
 function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(n.olds).filter(([m, old]) => same(old, get(n.olds, node)) && isIn(n.members, m) === true).map(
@@ -753,46 +756,46 @@ function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   )
 }
 
-/** spec/totem/properties/logs.mu:238 */
+/** spec/totem/properties/logs.mu:239 */
 function viewOf(n: Logged): SortedSet<NodeId> {
   const them = n.view
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:242 */
+/** spec/totem/properties/logs.mu:243 */
 function syncedOf(n: Logged): SortedSet<NodeId> {
   const them = n.synced
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:246 */
+/** spec/totem/properties/logs.mu:247 */
 function knowsSyncViews(n: Logged): boolean {
   return n.view !== null && n.synced !== null
 }
 
 /**
  * A synchronised member outside the transitional membership counts as having left, even if it is in the new ring.
- * (spec/totem/properties/logs.mu:248)
+ * (spec/totem/properties/logs.mu:249)
  */
 function leftOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(syncedOf(n), moved)
 }
 
-/** spec/totem/properties/logs.mu:249 */
+/** spec/totem/properties/logs.mu:250 */
 function joinedOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(viewOf(n), intersect(syncedOf(n), moved))
 }
 
-/** spec/totem/properties/logs.mu:303 */
+/** spec/totem/properties/logs.mu:304 */
 function hasWholeToken(n: Logged): boolean {
   return n.complete && size(n.positions) !== 0 && same(toSet(n.positions), keysOf(n.olds))
 }
 
 /**
  * Returns a placeholder for the old ring of a node that has just started. No other node shares that ring.
- * (spec/totem/properties/logs.mu:313)
+ * (spec/totem/properties/logs.mu:314)
  */
 function justStarted(node: NodeId): Ring {
   return Ring$({ rep: node, seq: -1 })
@@ -805,107 +808,107 @@ const settings: Settings<LogLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 259, column: 33, text: 'n.awaitsRingId or n.inPhase == Operating or n.inPhase == Unsure or not n.detailed' },
-  /* 1 */ { kind: 'if', file, line: 260, column: 8, text: 'n.stored >= 0' },
-  /* 2 */ { kind: 'assert', file, line: 261, column: 28, text: 'ring.seq == n.stored' },
-  /* 3 */ { kind: 'assert', file, line: 263, column: 28, text: 'ring.seq > n.seq' },
-  /* 4 */ { kind: 'assert', file, line: 266, column: 32, text: 'n.view == None or came subset viewOf(n)' },
-  /* 5 */ { kind: 'if', file, line: 269, column: 10, text: 'n.view != None' },
-  /* 6 */ { kind: 'assert', file, line: 270, column: 31, text: 'n.awaitsRingId implies not hasWholeToken(n) or moved == toSet(n.transitional)' },
-  /* 7 */ { kind: 'if', file, line: 272, column: 10, text: 'knowsSyncViews(n)' },
-  /* 8 */ { kind: 'assert', file, line: 273, column: 36, text: 'n.came == joinedOf(n, moved)' },
-  /* 9 */ { kind: 'assert', file, line: 274, column: 34, text: 'n.went == leftOf(n, moved)' },
-  /* 10 */ { kind: 'if', file, line: 277, column: 8, text: 'n.view != None' },
-  /* 11 */ { kind: 'assert', file, line: 280, column: 29, text: 'not differsFrom(m.members, members)' },
-  /* 12 */ { kind: 'assert', file, line: 283, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
-  /* 13 */ { kind: 'assign', file, line: 287, column: 5, text: 'nodes[node] := n with { inPhase: Operating, base: Operating, detailed: n.awaitsRingId, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, awaitsRingId: false, complete: false, left: left, unreported: if n.awaitsRingId and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.awaitsRingId then Some({}) else None }', field: 'nodes' },
-  /* 14 */ { kind: 'assert', file, line: 308, column: 31, text: 'went subset old' },
-  /* 15 */ { kind: 'assert', file, line: 309, column: 28, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
-  /* 16 */ { kind: 'assert', file, line: 321, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
-  /* 17 */ { kind: 'assert', file, line: 326, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
-  /* 18 */ { kind: 'if', file, line: 377, column: 10, text: 'node not in m.verdicts' },
-  /* 19 */ { kind: 'assert', file, line: 379, column: 28, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
-  /* 20 */ { kind: 'if', file, line: 389, column: 8, text: 'members subset keys(votes)' },
-  /* 21 */ { kind: 'assert', file, line: 390, column: 31, text: 'not countsLeast or not quorate or total >= least' },
-  /* 22 */ { kind: 'assert', file, line: 391, column: 32, text: 'not countsMost or quorate or total < most' },
-  /* 23 */ { kind: 'if', file, line: 397, column: 8, text: 'ring not in rings and size(rings) >= 256' },
-  /* 24 */ { kind: 'assign', file, line: 399, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
-  /* 25 */ { kind: 'assign', file, line: 401, column: 5, text: 'rings[ring] := m', field: 'rings' },
-  /* 26 */ { kind: 'assign', file, line: 47, column: 5, text: 'votes := options.votes', field: 'votes' },
-  /* 27 */ { kind: 'assign', file, line: 48, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
-  /* 28 */ { kind: 'assign', file, line: 49, column: 5, text: 'pair := options.twoNode', field: 'pair' },
-  /* 29 */ { kind: 'assign', file, line: 50, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
-  /* 30 */ { kind: 'assign', file, line: 51, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
-  /* 31 */ { kind: 'assign', file, line: 53, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
-  /* 32 */ { kind: 'assign', file, line: 54, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
-  /* 33 */ { kind: 'assign', file, line: 57, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
-  /* 34 */ { kind: 'assign', file, line: 58, column: 5, text: 'countsMost := false', field: 'countsMost' },
-  /* 35 */ { kind: 'assign', file, line: 63, column: 5, text: 'nodes[node] := unknown( n.seq ) with { inPhase: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), unreported: Some({}), quorate: Some(false) }', field: 'nodes' },
-  /* 36 */ { kind: 'assign', file, line: 80, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
-  /* 37 */ { kind: 'assert', file, line: 87, column: 29, text: 'ring.rep == node' },
-  /* 38 */ { kind: 'assert', file, line: 89, column: 26, text: 'ring.seq > n.seq' },
-  /* 39 */ { kind: 'assign', file, line: 90, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
-  /* 40 */ { kind: 'assert', file, line: 94, column: 26, text: 'seq > n.seq' },
-  /* 41 */ { kind: 'assign', file, line: 95, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
-  /* 42 */ { kind: 'assert', file, line: 102, column: 34, text: 'not n.awaitsRingId' },
-  /* 43 */ { kind: 'assert', file, line: 104, column: 30, text: 'n.inPhase == Unsure or not n.detailed or isPossibleCause(c, n)' },
-  /* 44 */ { kind: 'assert', file, line: 106, column: 31, text: 'not differsFrom(n.unreported, {})' },
-  /* 45 */ { kind: 'assign', file, line: 107, column: 5, text: 'nodes[node] := n with { inPhase: Gathering, base: if n.mustGather then n.base else if n.detailed then n.inPhase else Unsure, cause: cause, mustGather: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
-  /* 46 */ { kind: 'assert', file, line: 119, column: 28, text: 'mayBe(n, place)' },
-  /* 47 */ { kind: 'assert', file, line: 125, column: 31, text: 'mayBe(n, Gathering) or again' },
-  /* 48 */ { kind: 'assign', file, line: 126, column: 5, text: 'nodes[node] := n with { inPhase: Committing, base: if again then n.inPhase else Committing, mustGather: again, detailed: true, complete: false }', field: 'nodes' },
-  /* 49 */ { kind: 'assert', file, line: 136, column: 33, text: 'mayBe(n, Committing) and not n.mustGather' },
-  /* 50 */ { kind: 'assign', file, line: 137, column: 5, text: 'nodes[node] := n with { inPhase: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
-  /* 51 */ { kind: 'assert', file, line: 149, column: 38, text: 'mayBe(n, Recovering)' },
-  /* 52 */ { kind: 'assign', file, line: 150, column: 5, text: 'nodes[node] := n with { inPhase: Operating, base: Operating, detailed: true, awaitsRingId: true }', field: 'nodes' },
-  /* 53 */ { kind: 'if', file, line: 157, column: 8, text: 'n.complete' },
-  /* 54 */ { kind: 'assert', file, line: 158, column: 32, text: 'n.inPhase == Recovering and place == size(n.transitional) and n.positions == []' },
-  /* 55 */ { kind: 'assert', file, line: 159, column: 28, text: 'place < mostNodes' },
-  /* 56 */ { kind: 'assert', file, line: 160, column: 25, text: 'ascends(n.transitional, member)' },
-  /* 57 */ { kind: 'assert', file, line: 161, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
-  /* 58 */ { kind: 'assign', file, line: 162, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
-  /* 59 */ { kind: 'if', file, line: 171, column: 8, text: 'n.complete' },
-  /* 60 */ { kind: 'assert', file, line: 172, column: 32, text: 'n.inPhase == Recovering and place == size(n.positions) and size(n.olds) == place' },
-  /* 61 */ { kind: 'assert', file, line: 173, column: 28, text: 'place < mostNodes' },
-  /* 62 */ { kind: 'assert', file, line: 174, column: 25, text: 'ascends(n.positions, member)' },
-  /* 63 */ { kind: 'assign', file, line: 175, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
-  /* 64 */ { kind: 'if', file, line: 181, column: 8, text: 'n.complete and n.positions != []' },
-  /* 65 */ { kind: 'assert', file, line: 183, column: 32, text: 'n.inPhase == Recovering and member not in keys(n.olds)' },
-  /* 66 */ { kind: 'assert', file, line: 184, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
-  /* 67 */ { kind: 'assign', file, line: 185, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
-  /* 68 */ { kind: 'if', file, line: 186, column: 10, text: 'n.stored >= 0' },
-  /* 69 */ { kind: 'assert', file, line: 187, column: 27, text: 'old.seq < n.stored' },
-  /* 70 */ { kind: 'assert', file, line: 190, column: 32, text: 'get(m.olds, member) ?? old == old' },
-  /* 71 */ { kind: 'assert', file, line: 191, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
-  /* 72 */ { kind: 'assign', file, line: 201, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
-  /* 73 */ { kind: 'assert', file, line: 204, column: 23, text: 'node in members' },
-  /* 74 */ { kind: 'assert', file, line: 205, column: 30, text: 'mayBe(n, Recovering) or n.inPhase == Operating and not n.awaitsRingId' },
-  /* 75 */ { kind: 'if', file, line: 206, column: 8, text: 'n.complete and n.inPhase == Recovering' },
-  /* 76 */ { kind: 'assert', file, line: 207, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
-  /* 77 */ { kind: 'assert', file, line: 208, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
-  /* 78 */ { kind: 'assign', file, line: 210, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
-  /* 79 */ { kind: 'assert', file, line: 225, column: 30, text: 'n.view == None or members subset viewOf(n)' },
-  /* 80 */ { kind: 'if', file, line: 226, column: 8, text: 'isWhole(n)' },
-  /* 81 */ { kind: 'assert', file, line: 227, column: 34, text: 'not knowsSyncViews(n) or members == joinedOf(n, toSet(n.transitional))' },
-  /* 82 */ { kind: 'assign', file, line: 229, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
-  /* 83 */ { kind: 'if', file, line: 233, column: 8, text: 'isWhole(n)' },
-  /* 84 */ { kind: 'assert', file, line: 234, column: 32, text: 'not knowsSyncViews(n) or members == leftOf(n, toSet(n.transitional))' },
-  /* 85 */ { kind: 'assign', file, line: 236, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
-  /* 86 */ { kind: 'if', file, line: 253, column: 8, text: 'n.view != None' },
-  /* 87 */ { kind: 'assert', file, line: 253, column: 45, text: 'ring.rep == min(viewOf(n))' },
-  /* 88 */ { kind: 'if', file, line: 339, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
-  /* 89 */ { kind: 'assign', file, line: 340, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
-  /* 90 */ { kind: 'assert', file, line: 345, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
-  /* 91 */ { kind: 'assert', file, line: 346, column: 31, text: 'not differsFrom(n.unreported, failed)' },
-  /* 92 */ { kind: 'assign', file, line: 347, column: 5, text: 'nodes[node] := n with { unreported: if n.unreported == None then None else Some({}) }', field: 'nodes' },
-  /* 93 */ { kind: 'assign', file, line: 354, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
-  /* 94 */ { kind: 'assert', file, line: 358, column: 34, text: 'not n.awaitsRingId' },
-  /* 95 */ { kind: 'assert', file, line: 359, column: 31, text: 'not differsFrom(n.unreported, {})' },
-  /* 96 */ { kind: 'assign', file, line: 360, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
-  /* 97 */ { kind: 'assert', file, line: 364, column: 26, text: 'n.quorate != Some(primary)' },
-  /* 98 */ { kind: 'assign', file, line: 365, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
-  /* 99 */ { kind: 'assert', file, line: 369, column: 30, text: 'not differsFrom(n.view, members)' },
-  /* 100 */ { kind: 'if', file, line: 370, column: 8, text: 'n.members == Some(members) and members != {}' },
+  /* 0 */ { kind: 'assert', file, line: 260, column: 33, text: 'n.awaitsRingId or n.inPhase == Operating or n.inPhase == Unsure or not n.detailed' },
+  /* 1 */ { kind: 'if', file, line: 261, column: 8, text: 'n.stored >= 0' },
+  /* 2 */ { kind: 'assert', file, line: 262, column: 28, text: 'ring.seq == n.stored' },
+  /* 3 */ { kind: 'assert', file, line: 264, column: 28, text: 'ring.seq > n.seq' },
+  /* 4 */ { kind: 'assert', file, line: 267, column: 32, text: 'n.view == None or came subset viewOf(n)' },
+  /* 5 */ { kind: 'if', file, line: 270, column: 10, text: 'n.view != None' },
+  /* 6 */ { kind: 'assert', file, line: 271, column: 31, text: 'n.awaitsRingId implies not hasWholeToken(n) or moved == toSet(n.transitional)' },
+  /* 7 */ { kind: 'if', file, line: 273, column: 10, text: 'knowsSyncViews(n)' },
+  /* 8 */ { kind: 'assert', file, line: 274, column: 36, text: 'n.came == joinedOf(n, moved)' },
+  /* 9 */ { kind: 'assert', file, line: 275, column: 34, text: 'n.went == leftOf(n, moved)' },
+  /* 10 */ { kind: 'if', file, line: 278, column: 8, text: 'n.view != None' },
+  /* 11 */ { kind: 'assert', file, line: 281, column: 29, text: 'not differsFrom(m.members, members)' },
+  /* 12 */ { kind: 'assert', file, line: 284, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
+  /* 13 */ { kind: 'assign', file, line: 288, column: 5, text: 'nodes[node] := n with { inPhase: Operating, base: Operating, detailed: n.awaitsRingId, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, awaitsRingId: false, complete: false, left: left, unreported: if n.awaitsRingId and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.awaitsRingId then Some({}) else None }', field: 'nodes' },
+  /* 14 */ { kind: 'assert', file, line: 309, column: 31, text: 'went subset old' },
+  /* 15 */ { kind: 'assert', file, line: 310, column: 28, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
+  /* 16 */ { kind: 'assert', file, line: 322, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
+  /* 17 */ { kind: 'assert', file, line: 327, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
+  /* 18 */ { kind: 'if', file, line: 378, column: 10, text: 'node not in m.verdicts' },
+  /* 19 */ { kind: 'assert', file, line: 380, column: 28, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
+  /* 20 */ { kind: 'if', file, line: 390, column: 8, text: 'members subset keys(votes)' },
+  /* 21 */ { kind: 'assert', file, line: 391, column: 31, text: 'not countsLeast or not quorate or total >= least' },
+  /* 22 */ { kind: 'assert', file, line: 392, column: 32, text: 'not countsMost or quorate or total < most' },
+  /* 23 */ { kind: 'if', file, line: 398, column: 8, text: 'ring not in rings and size(rings) >= 256' },
+  /* 24 */ { kind: 'assign', file, line: 400, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
+  /* 25 */ { kind: 'assign', file, line: 402, column: 5, text: 'rings[ring] := m', field: 'rings' },
+  /* 26 */ { kind: 'assign', file, line: 48, column: 5, text: 'votes := options.votes', field: 'votes' },
+  /* 27 */ { kind: 'assign', file, line: 49, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
+  /* 28 */ { kind: 'assign', file, line: 50, column: 5, text: 'pair := options.twoNode', field: 'pair' },
+  /* 29 */ { kind: 'assign', file, line: 51, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
+  /* 30 */ { kind: 'assign', file, line: 52, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
+  /* 31 */ { kind: 'assign', file, line: 54, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
+  /* 32 */ { kind: 'assign', file, line: 55, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
+  /* 33 */ { kind: 'assign', file, line: 58, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
+  /* 34 */ { kind: 'assign', file, line: 59, column: 5, text: 'countsMost := false', field: 'countsMost' },
+  /* 35 */ { kind: 'assign', file, line: 64, column: 5, text: 'nodes[node] := unknown( n.seq ) with { inPhase: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), unreported: Some({}), quorate: Some(false) }', field: 'nodes' },
+  /* 36 */ { kind: 'assign', file, line: 81, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
+  /* 37 */ { kind: 'assert', file, line: 88, column: 29, text: 'ring.rep == node' },
+  /* 38 */ { kind: 'assert', file, line: 90, column: 26, text: 'ring.seq > n.seq' },
+  /* 39 */ { kind: 'assign', file, line: 91, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
+  /* 40 */ { kind: 'assert', file, line: 95, column: 26, text: 'seq > n.seq' },
+  /* 41 */ { kind: 'assign', file, line: 96, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
+  /* 42 */ { kind: 'assert', file, line: 103, column: 34, text: 'not n.awaitsRingId' },
+  /* 43 */ { kind: 'assert', file, line: 105, column: 30, text: 'n.inPhase == Unsure or not n.detailed or isPossibleCause(c, n)' },
+  /* 44 */ { kind: 'assert', file, line: 107, column: 31, text: 'not differsFrom(n.unreported, {})' },
+  /* 45 */ { kind: 'assign', file, line: 108, column: 5, text: 'nodes[node] := n with { inPhase: Gathering, base: if n.mustGather then n.base else if n.detailed then n.inPhase else Unsure, cause: cause, mustGather: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
+  /* 46 */ { kind: 'assert', file, line: 120, column: 28, text: 'mayBe(n, place)' },
+  /* 47 */ { kind: 'assert', file, line: 126, column: 31, text: 'mayBe(n, Gathering) or again' },
+  /* 48 */ { kind: 'assign', file, line: 127, column: 5, text: 'nodes[node] := n with { inPhase: Committing, base: if again then n.inPhase else Committing, mustGather: again, detailed: true, complete: false }', field: 'nodes' },
+  /* 49 */ { kind: 'assert', file, line: 137, column: 33, text: 'mayBe(n, Committing) and not n.mustGather' },
+  /* 50 */ { kind: 'assign', file, line: 138, column: 5, text: 'nodes[node] := n with { inPhase: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
+  /* 51 */ { kind: 'assert', file, line: 150, column: 38, text: 'mayBe(n, Recovering)' },
+  /* 52 */ { kind: 'assign', file, line: 151, column: 5, text: 'nodes[node] := n with { inPhase: Operating, base: Operating, detailed: true, awaitsRingId: true }', field: 'nodes' },
+  /* 53 */ { kind: 'if', file, line: 158, column: 8, text: 'n.complete' },
+  /* 54 */ { kind: 'assert', file, line: 159, column: 32, text: 'n.inPhase == Recovering and place == size(n.transitional) and n.positions == []' },
+  /* 55 */ { kind: 'assert', file, line: 160, column: 28, text: 'place < mostNodes' },
+  /* 56 */ { kind: 'assert', file, line: 161, column: 25, text: 'ascends(n.transitional, member)' },
+  /* 57 */ { kind: 'assert', file, line: 162, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
+  /* 58 */ { kind: 'assign', file, line: 163, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
+  /* 59 */ { kind: 'if', file, line: 172, column: 8, text: 'n.complete' },
+  /* 60 */ { kind: 'assert', file, line: 173, column: 32, text: 'n.inPhase == Recovering and place == size(n.positions) and size(n.olds) == place' },
+  /* 61 */ { kind: 'assert', file, line: 174, column: 28, text: 'place < mostNodes' },
+  /* 62 */ { kind: 'assert', file, line: 175, column: 25, text: 'ascends(n.positions, member)' },
+  /* 63 */ { kind: 'assign', file, line: 176, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
+  /* 64 */ { kind: 'if', file, line: 182, column: 8, text: 'n.complete and n.positions != []' },
+  /* 65 */ { kind: 'assert', file, line: 184, column: 32, text: 'n.inPhase == Recovering and member not in keys(n.olds)' },
+  /* 66 */ { kind: 'assert', file, line: 185, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
+  /* 67 */ { kind: 'assign', file, line: 186, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
+  /* 68 */ { kind: 'if', file, line: 187, column: 10, text: 'n.stored >= 0' },
+  /* 69 */ { kind: 'assert', file, line: 188, column: 27, text: 'old.seq < n.stored' },
+  /* 70 */ { kind: 'assert', file, line: 191, column: 32, text: 'get(m.olds, member) ?? old == old' },
+  /* 71 */ { kind: 'assert', file, line: 192, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
+  /* 72 */ { kind: 'assign', file, line: 202, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
+  /* 73 */ { kind: 'assert', file, line: 205, column: 23, text: 'node in members' },
+  /* 74 */ { kind: 'assert', file, line: 206, column: 30, text: 'mayBe(n, Recovering) or n.inPhase == Operating and not n.awaitsRingId' },
+  /* 75 */ { kind: 'if', file, line: 207, column: 8, text: 'n.complete and n.inPhase == Recovering' },
+  /* 76 */ { kind: 'assert', file, line: 208, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
+  /* 77 */ { kind: 'assert', file, line: 209, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
+  /* 78 */ { kind: 'assign', file, line: 211, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
+  /* 79 */ { kind: 'assert', file, line: 226, column: 30, text: 'n.view == None or members subset viewOf(n)' },
+  /* 80 */ { kind: 'if', file, line: 227, column: 8, text: 'isWhole(n)' },
+  /* 81 */ { kind: 'assert', file, line: 228, column: 34, text: 'not knowsSyncViews(n) or members == joinedOf(n, toSet(n.transitional))' },
+  /* 82 */ { kind: 'assign', file, line: 230, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
+  /* 83 */ { kind: 'if', file, line: 234, column: 8, text: 'isWhole(n)' },
+  /* 84 */ { kind: 'assert', file, line: 235, column: 32, text: 'not knowsSyncViews(n) or members == leftOf(n, toSet(n.transitional))' },
+  /* 85 */ { kind: 'assign', file, line: 237, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
+  /* 86 */ { kind: 'if', file, line: 254, column: 8, text: 'n.view != None' },
+  /* 87 */ { kind: 'assert', file, line: 254, column: 45, text: 'ring.rep == min(viewOf(n))' },
+  /* 88 */ { kind: 'if', file, line: 340, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
+  /* 89 */ { kind: 'assign', file, line: 341, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
+  /* 90 */ { kind: 'assert', file, line: 346, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
+  /* 91 */ { kind: 'assert', file, line: 347, column: 31, text: 'not differsFrom(n.unreported, failed)' },
+  /* 92 */ { kind: 'assign', file, line: 348, column: 5, text: 'nodes[node] := n with { unreported: if n.unreported == None then None else Some({}) }', field: 'nodes' },
+  /* 93 */ { kind: 'assign', file, line: 355, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
+  /* 94 */ { kind: 'assert', file, line: 359, column: 34, text: 'not n.awaitsRingId' },
+  /* 95 */ { kind: 'assert', file, line: 360, column: 31, text: 'not differsFrom(n.unreported, {})' },
+  /* 96 */ { kind: 'assign', file, line: 361, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
+  /* 97 */ { kind: 'assert', file, line: 365, column: 26, text: 'n.quorate != Some(primary)' },
+  /* 98 */ { kind: 'assign', file, line: 366, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
+  /* 99 */ { kind: 'assert', file, line: 370, column: 30, text: 'not differsFrom(n.view, members)' },
+  /* 100 */ { kind: 'if', file, line: 371, column: 8, text: 'n.members == Some(members) and members != {}' },
 ]
 
 const rules: Rules<LogLawsConfig, LogLawsState> = {

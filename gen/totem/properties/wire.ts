@@ -233,7 +233,7 @@ export function isOld(m: Mcasted): boolean {
 }
 
 /**
- * Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order.
+ * Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order. A commit token starts at hop 1.
  * (spec/totem/properties/wire.mu:57)
  */
 export function turnOf(members: List<NodeId>, hop: number): NodeId {
@@ -300,7 +300,7 @@ function react(name: string): Reaction<WireLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/wire.mu:119 */
+/** spec/totem/properties/wire.mu:120 */
 function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -308,13 +308,13 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   x.assert(
     9,
     'holdsToken',
-    (size(w.members) === 0 || turnOf(w.members, token.hop) === node) && mayHold(w, int(token.hop - 1, '124:97'), node),
+    (size(w.members) === 0 || turnOf(w.members, token.hop) === node) && mayHold(w, int(token.hop - 1, '125:97'), node),
   )
   x.assert(10, 'startedByRep', !(token.hop === 0) || node === token.ring.rep)
   x.assert(
     11,
     'passedToNext',
-    size(w.members) === 0 || dest === null || dest === turnOf(w.members, int(token.hop + 1, '126:92')),
+    size(w.members) === 0 || dest === null || dest === turnOf(w.members, int(token.hop + 1, '127:92')),
   )
   x.assert(12, 'oneToken', isSame(w, token, node))
   x.assert(13, 'hopsRise', token.hop >= (get(w.hops, node) ?? 0))
@@ -324,16 +324,16 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   x.assert(
     17,
     'numberedByHolder',
-    countOf(w, int(token.hop - 1, '135:18')) < 0 ||
+    countOf(w, int(token.hop - 1, '136:18')) < 0 ||
       range(
-        int(countOf(w, int(token.hop - 1, '136:36')) + 1, '136:25'),
-        Math.min(token.seq, int(countOf(w, int(token.hop - 1, '136:84')) + 1000, '136:73')),
-        '136:24',
+        int(countOf(w, int(token.hop - 1, '137:36')) + 1, '137:25'),
+        Math.min(token.seq, int(countOf(w, int(token.hop - 1, '137:84')) + 1000, '137:73')),
+        '137:24',
       ).items.every(s => madeBy(w, s, node)),
   )
   let next: Watched = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
   if (x.asked(18, !has(w.tokens, token.hop))) {
-    const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '140:98'))
+    const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '141:98'))
     next = alter(next, {
       tokens: merge(all, mapOf<number, Passed>([[token.hop, Passed$({ token, sender: node, dest })]])),
     })
@@ -347,12 +347,12 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   if (x.asked(21, token.hop > w.top)) {
     next = alter(next, { top: token.hop, visit: emptyMap<number, number>() })
   }
-  x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '149:47')) > next.recovered)
+  x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '150:47')) > next.recovered)
   storeRing(x, token.ring, next)
   noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:173 */
+/** spec/totem/properties/wire.mu:175 */
 function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, token.ring)
@@ -362,7 +362,7 @@ function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId):
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:182 */
+/** spec/totem/properties/wire.mu:184 */
 function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, of2.ring)
@@ -377,8 +377,8 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
       pairs(w.tokens).every(
         ([h, p]) => p.sender === of2.from ||
           p.token.seq < of2.seq ||
-          !has(w.tokens, int(h - 1, '193:58')) ||
-          countOf(w, int(h - 1, '193:94')) >= of2.seq
+          !has(w.tokens, int(h - 1, '195:58')) ||
+          countOf(w, int(h - 1, '195:94')) >= of2.seq
       ),
   )
   const fresh2 = holder(w) === node && of2.from === node && of2.seq > countOf(w, w.top)
@@ -388,7 +388,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
     next = alter(next, { visit: merge(w.visit, mapOf<number, number>([[path, of2.seq]])) })
   }
   if (x.asked(31, isNew)) {
-    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '201:57') - 512, '201:57')
+    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '203:57') - 512, '203:57')
     const all = edge < 0 ? w.mcasts : keepPairs(w.mcasts, (s, m) => s > edge)
     next = alter(next, {
       mcasts: merge(all, mapOf<number, Mcasted>([[of2.seq, of2]])),
@@ -404,14 +404,14 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
       'piecesGoOn',
       isContinued(lastBefore(w.mcasts, of2), of2) && isContinued(of2, firstAfter(w.mcasts, of2)),
     )
-    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '216:49')) > next.recovered)
-    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '217:48')) > next.lastOld)
+    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '218:49')) > next.recovered)
+    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '219:48')) > next.lastOld)
   }
   storeRing(x, of2.ring, next)
   noteRingSeq(x, node, of2.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:259 */
+/** spec/totem/properties/wire.mu:261 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
@@ -421,7 +421,7 @@ function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:267 */
+/** spec/totem/properties/wire.mu:269 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
   x.assert(38, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
@@ -433,23 +433,23 @@ function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   }
 }
 
-/** spec/totem/properties/wire.mu:278 */
+/** spec/totem/properties/wire.mu:280 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
   const count = size(token.members)
   x.assert(42, 'leftForGood', token.ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '282:25') === token.ring.rep)
+  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '284:25') === token.ring.rep)
   x.assert(44, 'oneMembership', size(w.members) === 0 || same(w.members, token.members))
-  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '286:78'))
-  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '287:65')) === node)
+  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '288:78'))
+  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '289:65')) === node)
   x.assert(47, 'filledByPosition', token.index === Math.min(token.hop, count))
   x.assert(48, 'passedToNext', dest === null || dest === turnOf(token.members, token.hop))
   x.assert(
     49,
     'entriesStay',
     indices(token.entries).items.every(
-      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '291:77'), itemAt(w.entries, i, '291:95'))
+      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '293:77'), itemAt(w.entries, i, '293:95'))
     ),
   )
   x.assert(50, 'ringIsNew', token.entries.items.every(e => e.oldRing.seq < token.ring.seq))
@@ -461,7 +461,7 @@ function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, no
   noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:303 */
+/** spec/totem/properties/wire.mu:305 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
   x.assert(51, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
@@ -471,13 +471,13 @@ function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: Nod
 
 /**
  * A node may send this for a ring that it has left, since it does not know whether the token is still held there.
- * (spec/totem/properties/wire.mu:309)
+ * (spec/totem/properties/wire.mu:311)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
   x.assert(53, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/totem/properties/wire.mu:313 */
+/** spec/totem/properties/wire.mu:315 */
 function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
@@ -487,14 +487,14 @@ function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
 
 /**
  * Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
- * (spec/totem/properties/wire.mu:318)
+ * (spec/totem/properties/wire.mu:320)
  */
 function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
-    state.met = x.wrote(3, int(state.met + 1, '320:20'))
+    state.met = x.wrote(3, int(state.met + 1, '322:20'))
     if (x.asked(4, size(state.rings) >= 32)) {
-      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '322:22')
+      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '324:22')
       state.rings = x.wrote(5, keepPairs(state.rings, (r, one2) => one2.born !== oldest))
     }
   }
@@ -503,7 +503,7 @@ function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
 
 /**
  * Drops each ring that all its members have left. If the members are unknown, the representative alone counts.
- * (spec/totem/properties/wire.mu:330)
+ * (spec/totem/properties/wire.mu:332)
  */
 function forget(x: WireLawsWork): void {
   const { state } = x
@@ -557,7 +557,10 @@ function holder(w: Watched): NodeId | null {
   return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '103:65')) : given2.dest
 }
 
-/** spec/totem/properties/wire.mu:106 */
+/**
+ * Returns the `seq` of the token of this hop, or -1 if that token is unknown.
+ * (spec/totem/properties/wire.mu:107)
+ */
 function countOf(w: Watched, hop: number): number {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return -1
@@ -566,20 +569,23 @@ function countOf(w: Watched, hop: number): number {
 
 /**
  * Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
- * four visits, and for four more after a token with `moreOld`. (spec/totem/properties/wire.mu:115)
+ * four visits, and for four more after a token with `moreOld`. (spec/totem/properties/wire.mu:116)
  */
 function recoveryUntil(w: Watched): number {
-  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '115:76')
+  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '116:76')
 }
 
-/** spec/totem/properties/wire.mu:154 */
+/** spec/totem/properties/wire.mu:155 */
 function isSame(w: Watched, token: Token, node: NodeId): boolean {
   const given2 = get(w.tokens, token.hop)
   if (given2 === null) return true
   return same(given2.token, token) && given2.sender === node
 }
 
-/** spec/totem/properties/wire.mu:161 */
+/**
+ * Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones.
+ * (spec/totem/properties/wire.mu:163)
+ */
 function inLine(w: Watched, token: Token): boolean {
   if (token.hop > w.top) {
     return countOf(w, w.top) <= token.seq
@@ -587,42 +593,42 @@ function inLine(w: Watched, token: Token): boolean {
   return pairs(w.tokens).every(([h, p]) => h < token.hop ? p.token.seq <= token.seq : p.token.seq >= token.seq)
 }
 
-/** spec/totem/properties/wire.mu:165 */
+/** spec/totem/properties/wire.mu:167 */
 function madeBy(w: Watched, seq: number, node: NodeId): boolean {
   const m = get(w.mcasts, seq)
   if (m === null) return true
   return m.from === node
 }
 
-/** spec/totem/properties/wire.mu:178 */
+/** spec/totem/properties/wire.mu:180 */
 function sentAs(w: Watched, token: Token): boolean {
-  return same(valueAt(w.tokens, token.hop, '178:52').token, token)
+  return same(valueAt(w.tokens, token.hop, '180:52').token, token)
 }
 
 /**
  * These return the originator's previous and next message, if all messages in between were captured.
- * (spec/totem/properties/wire.mu:224)
+ * (spec/totem/properties/wire.mu:226)
  */
 function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq - 1, '225:15')
+  let seq: number = int(of2.seq - 1, '227:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '226:5')
-    seq = int(seq - 1, '226:63')
+    round(turn, 2000, '228:5')
+    seq = int(seq - 1, '228:63')
   }
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:229 */
+/** spec/totem/properties/wire.mu:231 */
 function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq + 1, '230:15')
+  let seq: number = int(of2.seq + 1, '232:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '231:5')
-    seq = int(seq + 1, '231:63')
+    round(turn, 2000, '233:5')
+    seq = int(seq + 1, '233:63')
   }
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:234 */
+/** spec/totem/properties/wire.mu:236 */
 function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
@@ -631,13 +637,13 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 
 /**
  * Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
- * (spec/totem/properties/wire.mu:242)
+ * (spec/totem/properties/wire.mu:244)
  */
 function isContinued(first2: Mcasted | null, second: Mcasted | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/totem/properties/wire.mu:244 */
+/** spec/totem/properties/wire.mu:246 */
 function goesOn(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -648,7 +654,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/totem/properties/wire.mu:251 */
+/** spec/totem/properties/wire.mu:253 */
 function continues(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -666,60 +672,60 @@ const settings: Settings<WireLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 314, column: 8, text: 'get(highestSent, node) ?? -1 < seq' },
-  /* 1 */ { kind: 'assign', file, line: 314, column: 45, text: 'highestSent[node] := seq', field: 'said' },
-  /* 2 */ { kind: 'if', file, line: 319, column: 8, text: 'ring not in rings' },
-  /* 3 */ { kind: 'assign', file, line: 320, column: 7, text: 'ringsSeen := ringsSeen + 1', field: 'met' },
-  /* 4 */ { kind: 'if', file, line: 321, column: 10, text: 'size(rings) >= 32' },
-  /* 5 */ { kind: 'assign', file, line: 323, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
-  /* 6 */ { kind: 'assign', file, line: 326, column: 5, text: 'rings[ring] := w', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 331, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
-  /* 8 */ { kind: 'assert', file, line: 122, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 9 */ { kind: 'assert', file, line: 124, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
-  /* 10 */ { kind: 'assert', file, line: 125, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
-  /* 11 */ { kind: 'assert', file, line: 126, column: 26, text: 'w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))' },
-  /* 12 */ { kind: 'assert', file, line: 128, column: 22, text: 'isSame(w, token, node)' },
-  /* 13 */ { kind: 'assert', file, line: 129, column: 22, text: 'token.hop >= get(w.hops, node) ?? 0' },
-  /* 14 */ { kind: 'assert', file, line: 130, column: 27, text: 'inLine(w, token)' },
-  /* 15 */ { kind: 'assert', file, line: 131, column: 25, text: 'token.aru <= token.seq' },
-  /* 16 */ { kind: 'assert', file, line: 133, column: 23, text: 'get(w.own, node) ?? 0 <= token.seq' },
-  /* 17 */ { kind: 'assert', file, line: 135, column: 7, text: 'countOf(w, token.hop - 1) < 0 or forall s in [countOf(w, token.hop - 1) + 1 .. min(token.seq, countOf(w, token.hop - 1) + 1_000)]: madeBy(w, s, node)' },
-  /* 18 */ { kind: 'if', file, line: 139, column: 8, text: 'token.hop not in w.tokens' },
-  /* 19 */ { kind: 'if', file, line: 143, column: 8, text: 'token.moreOld' },
-  /* 20 */ { kind: 'if', file, line: 144, column: 8, text: 'token.hop <= recoveryUntil(next)' },
-  /* 21 */ { kind: 'if', file, line: 147, column: 8, text: 'token.hop > w.top' },
-  /* 22 */ { kind: 'assert', file, line: 149, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 23 */ { kind: 'when', file, line: 175, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
-  /* 24 */ { kind: 'assert', file, line: 176, column: 27, text: 'token.hop not in w.tokens or sentAs(w, token)' },
-  /* 25 */ { kind: 'assert', file, line: 184, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
-  /* 26 */ { kind: 'assert', file, line: 185, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
-  /* 27 */ { kind: 'assert', file, line: 187, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 28 */ { kind: 'assert', file, line: 191, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
-  /* 29 */ { kind: 'assert', file, line: 197, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
-  /* 30 */ { kind: 'if', file, line: 199, column: 8, text: 'fresh' },
-  /* 31 */ { kind: 'if', file, line: 200, column: 8, text: 'isNew' },
-  /* 32 */ { kind: 'if', file, line: 207, column: 10, text: 'isOld(of)' },
-  /* 33 */ { kind: 'assert', file, line: 214, column: 9, text: 'isContinued(lastBefore(w.mcasts, of), Some(of)) and isContinued(Some(of), firstAfter(w.mcasts, of))' },
-  /* 34 */ { kind: 'assert', file, line: 216, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 35 */ { kind: 'assert', file, line: 217, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
-  /* 36 */ { kind: 'when', file, line: 261, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
-  /* 37 */ { kind: 'assert', file, line: 262, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 38 */ { kind: 'assert', file, line: 269, column: 31, text: 'join.ringSeq >= get(highestSent, node) ?? 0' },
-  /* 39 */ { kind: 'assert', file, line: 270, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
-  /* 40 */ { kind: 'if', file, line: 272, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
-  /* 41 */ { kind: 'assign', file, line: 273, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
-  /* 42 */ { kind: 'assert', file, line: 281, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 43 */ { kind: 'assert', file, line: 282, column: 25, text: 'token.members[0] == token.ring.rep' },
-  /* 44 */ { kind: 'assert', file, line: 284, column: 27, text: 'w.members == [] or w.members == token.members' },
-  /* 45 */ { kind: 'assert', file, line: 286, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
-  /* 46 */ { kind: 'assert', file, line: 287, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
-  /* 47 */ { kind: 'assert', file, line: 288, column: 30, text: 'token.index == min(token.hop, count)' },
-  /* 48 */ { kind: 'assert', file, line: 289, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
-  /* 49 */ { kind: 'assert', file, line: 291, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
-  /* 50 */ { kind: 'assert', file, line: 292, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
-  /* 51 */ { kind: 'assert', file, line: 304, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
-  /* 52 */ { kind: 'assert', file, line: 305, column: 25, text: 'node == ring.rep' },
-  /* 53 */ { kind: 'assert', file, line: 309, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
+  /* 0 */ { kind: 'if', file, line: 316, column: 8, text: 'get(highestSent, node) ?? -1 < seq' },
+  /* 1 */ { kind: 'assign', file, line: 316, column: 45, text: 'highestSent[node] := seq', field: 'said' },
+  /* 2 */ { kind: 'if', file, line: 321, column: 8, text: 'ring not in rings' },
+  /* 3 */ { kind: 'assign', file, line: 322, column: 7, text: 'ringsSeen := ringsSeen + 1', field: 'met' },
+  /* 4 */ { kind: 'if', file, line: 323, column: 10, text: 'size(rings) >= 32' },
+  /* 5 */ { kind: 'assign', file, line: 325, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
+  /* 6 */ { kind: 'assign', file, line: 328, column: 5, text: 'rings[ring] := w', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 333, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
+  /* 8 */ { kind: 'assert', file, line: 123, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 9 */ { kind: 'assert', file, line: 125, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
+  /* 10 */ { kind: 'assert', file, line: 126, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
+  /* 11 */ { kind: 'assert', file, line: 127, column: 26, text: 'w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))' },
+  /* 12 */ { kind: 'assert', file, line: 129, column: 22, text: 'isSame(w, token, node)' },
+  /* 13 */ { kind: 'assert', file, line: 130, column: 22, text: 'token.hop >= get(w.hops, node) ?? 0' },
+  /* 14 */ { kind: 'assert', file, line: 131, column: 27, text: 'inLine(w, token)' },
+  /* 15 */ { kind: 'assert', file, line: 132, column: 25, text: 'token.aru <= token.seq' },
+  /* 16 */ { kind: 'assert', file, line: 134, column: 23, text: 'get(w.own, node) ?? 0 <= token.seq' },
+  /* 17 */ { kind: 'assert', file, line: 136, column: 7, text: 'countOf(w, token.hop - 1) < 0 or forall s in [countOf(w, token.hop - 1) + 1 .. min(token.seq, countOf(w, token.hop - 1) + 1_000)]: madeBy(w, s, node)' },
+  /* 18 */ { kind: 'if', file, line: 140, column: 8, text: 'token.hop not in w.tokens' },
+  /* 19 */ { kind: 'if', file, line: 144, column: 8, text: 'token.moreOld' },
+  /* 20 */ { kind: 'if', file, line: 145, column: 8, text: 'token.hop <= recoveryUntil(next)' },
+  /* 21 */ { kind: 'if', file, line: 148, column: 8, text: 'token.hop > w.top' },
+  /* 22 */ { kind: 'assert', file, line: 150, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 23 */ { kind: 'when', file, line: 177, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 24 */ { kind: 'assert', file, line: 178, column: 27, text: 'token.hop not in w.tokens or sentAs(w, token)' },
+  /* 25 */ { kind: 'assert', file, line: 186, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
+  /* 26 */ { kind: 'assert', file, line: 187, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
+  /* 27 */ { kind: 'assert', file, line: 189, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 28 */ { kind: 'assert', file, line: 193, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
+  /* 29 */ { kind: 'assert', file, line: 199, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
+  /* 30 */ { kind: 'if', file, line: 201, column: 8, text: 'fresh' },
+  /* 31 */ { kind: 'if', file, line: 202, column: 8, text: 'isNew' },
+  /* 32 */ { kind: 'if', file, line: 209, column: 10, text: 'isOld(of)' },
+  /* 33 */ { kind: 'assert', file, line: 216, column: 9, text: 'isContinued(lastBefore(w.mcasts, of), Some(of)) and isContinued(Some(of), firstAfter(w.mcasts, of))' },
+  /* 34 */ { kind: 'assert', file, line: 218, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 35 */ { kind: 'assert', file, line: 219, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
+  /* 36 */ { kind: 'when', file, line: 263, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 37 */ { kind: 'assert', file, line: 264, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 38 */ { kind: 'assert', file, line: 271, column: 31, text: 'join.ringSeq >= get(highestSent, node) ?? 0' },
+  /* 39 */ { kind: 'assert', file, line: 272, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
+  /* 40 */ { kind: 'if', file, line: 274, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
+  /* 41 */ { kind: 'assign', file, line: 275, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
+  /* 42 */ { kind: 'assert', file, line: 283, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 43 */ { kind: 'assert', file, line: 284, column: 25, text: 'token.members[0] == token.ring.rep' },
+  /* 44 */ { kind: 'assert', file, line: 286, column: 27, text: 'w.members == [] or w.members == token.members' },
+  /* 45 */ { kind: 'assert', file, line: 288, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
+  /* 46 */ { kind: 'assert', file, line: 289, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
+  /* 47 */ { kind: 'assert', file, line: 290, column: 30, text: 'token.index == min(token.hop, count)' },
+  /* 48 */ { kind: 'assert', file, line: 291, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
+  /* 49 */ { kind: 'assert', file, line: 293, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
+  /* 50 */ { kind: 'assert', file, line: 294, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
+  /* 51 */ { kind: 'assert', file, line: 306, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
+  /* 52 */ { kind: 'assert', file, line: 307, column: 25, text: 'node == ring.rep' },
+  /* 53 */ { kind: 'assert', file, line: 311, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
 ]
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {

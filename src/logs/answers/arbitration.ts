@@ -42,7 +42,8 @@ function ticketAnswer(run: Run, evidence: Evidence): DatedAnswer[] {
         (loss || cause ? undefined : "What led to it: see boothd's earlier log on all sites and arbitrators."))
   return [
     {
-      kind: 'ticket', ...dated(main),
+      kind: 'ticket',
+      ...dated(main),
       text: sentence(loss && cause ? `${say(loss)} after ${say(cause)}` : say(main)) + then,
       chain: [
         ...links(evidence, 'trigger', [cause]),
@@ -64,7 +65,8 @@ function droppedAnswer([dropped]: Run, evidence: Evidence): DatedAnswer {
   const decided = within(evidence.timeline, { kinds: ['qnetd-decided'], from: at, until: at + 1000 })[0]
   const waited = decided && within(evidence.timeline, { kinds: ['qnetd-undecided'], from: at - minute, until: at })[0]
   return {
-    kind: 'quorum-device', ...dated(dropped),
+    kind: 'quorum-device',
+    ...dated(dropped),
     text: sentence(say(dropped)) + (waited ? ' Until then it withheld its vote.' : ''),
     chain: [...inferred(links(evidence, 'trigger', [waited])), ...links(evidence, 'decision', [dropped, decided])],
     unknown: [`Whether ${name} was down or cut off: see its own log.`],
@@ -75,7 +77,8 @@ function unreachableAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const [{ node, at }] = run
   const lost = within(evidence.timeline, { kinds: ['quorum-lost'], node, from: at, until: at + minute })[0]
   return {
-    kind: 'quorum-device', ...dated(run[0]),
+    kind: 'quorum-device',
+    ...dated(run[0]),
     text: sentence(say(run[0])) + (lost ? ' Then it lost quorum.' : ''),
     chain: [...links(evidence, 'trigger', run), ...inferred(links(evidence, 'decision', [lost]))],
     unknown: ['Whether qnetd was down or cut off: see the log of corosync-qnetd.'],

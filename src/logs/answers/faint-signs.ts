@@ -47,7 +47,8 @@ export function faintSigns(
 function shutdownAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const [entry] = run
   return {
-    kind: 'host', ...dated(entry),
+    kind: 'host',
+    ...dated(entry),
     text: `${sentence(say(entry))} That is an orderly stop of the cluster software, requested on that node, and no reaction of the cluster to a failed resource.`,
     chain: links(evidence, 'trigger', run),
     unknown: [`Who or what stopped it: see the system log of ${entry.node} just before.`],
@@ -61,7 +62,8 @@ function lossAnswer(run: Run, evidence: Evidence): DatedAnswer {
     one => (one.action === 'start' || one.action === 'promote') && !sameHost(one.node, node),
   )
   return {
-    kind: 'host', ...dated(run[0]),
+    kind: 'host',
+    ...dated(run[0]),
     text: sentence(say(run[0]) + (asked ? ` after ${say(asked)}` : '')) + sayStarted(started),
     chain: [...links(evidence, 'trigger', [asked, ...run]), ...inferred(links(evidence, 'recovery', started))],
     unknown: asked
@@ -73,7 +75,9 @@ function lossAnswer(run: Run, evidence: Evidence): DatedAnswer {
 function signAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const [entry] = run
   return {
-    kind: entry.resource ? 'resource' : 'host', ...dated(entry), minor: entry.kind === 'agent-output',
+    kind: entry.resource ? 'resource' : 'host',
+    ...dated(entry),
+    minor: entry.kind === 'agent-output',
     text: sentence(say(entry)),
     chain: links(evidence, 'trigger', run),
     unknown: [openAfter(entry, evidence)],

@@ -22,19 +22,22 @@ export function fateOf(evidence: Evidence, node: string, from: number, until: nu
   const died = ofKind(trouble, 'corosync-lost')
   if (died)
     return {
-      clause: ': corosync had ended there, while the host kept running', entry: died,
+      clause: ': corosync had ended there, while the host kept running',
+      entry: died,
       unknown: [`Why corosync ended: see \`journalctl -u corosync\` on ${node}.`],
     }
   const [stalled] = near('stalled')
   if (stalled)
     return {
-      clause: `, after ${say(stalled)}`, entry: stalled,
+      clause: `, after ${say(stalled)}`,
+      entry: stalled,
       unknown: [`What held up ${node}: see its load, and the hypervisor's log of backups, snapshots and migrations.`],
     }
   const [alone] = near('node-lost').filter(one => !sameHost(one.node, node))
   if (alone)
     return {
-      clause: '. It kept running and lost the others too, which points to the network', entry: alone,
+      clause: '. It kept running and lost the others too, which points to the network',
+      entry: alone,
       unknown: [`Where the network failed: see the kernel's log on ${node}, and those of the switches.`],
     }
   const lived = own.some(one => one.at > from + 1000 && one.at < until)

@@ -69,7 +69,8 @@ export function fencingAnswer(run: Run, evidence: Evidence, departures: readonly
     ? ` It was running when the fencing was reported${shutdown ? ', so Pacemaker shut down there' : ''}: it rebooted faster than the report came, or the device did not reset it, as one that only cuts off storage (fence_scsi, fence_mpath) never does.`
     : sayStarted(started)
   return {
-    kind: 'fencing', ...dated(run[0]),
+    kind: 'fencing',
+    ...dated(run[0]),
     text: (done ? sayDone(run, done, trigger) + after : sayUndone(run, trigger) + said) + race,
     chain: [
       ...trigger.chain,

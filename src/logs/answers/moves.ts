@@ -72,7 +72,8 @@ export function moveAnswers(evidence: Evidence): DatedAnswer[] {
     ]
     return [
       {
-        kind: lacksQuorum(plan) ? 'cluster' : 'move', ...dated(plan),
+        kind: lacksQuorum(plan) ? 'cluster' : 'move',
+        ...dated(plan),
         text: sentence(`${say({ ...plan, why: '' })}${more}${why}`) + meaningOf(plan) + failback + sayStarted(started),
         chain: [
           ...links(evidence, 'context', [returned]),

@@ -159,7 +159,9 @@ function remarkOn(run: Run, remark: Remark, evidence: Evidence): DatedAnswer {
   const lacks = entry.kind === 'inquorate' || entry.kind === 'quorum-lost'
   const back = lacks ? near(['quorum-gained'], lastOf(run).at, Number.POSITIVE_INFINITY)[0] : undefined
   return {
-    kind: remark.kind, ...dated(entry), minor: remark.minor === true || (entry.kind === 'inquorate' && !!back),
+    kind: remark.kind,
+    ...dated(entry),
+    minor: remark.minor === true || (entry.kind === 'inquorate' && !!back),
     text:
       sentence(say(entry) + (cause ? `, after ${say(cause)}` : '')) +
       (waiting.length > 0

@@ -78,7 +78,8 @@ function watchdogAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const misfit = awaited && cause === awaited ? " The device's sync_timeout must be below sbd's watchdog timeout." : ''
   for (const one of boots) evidence.used.add(one)
   return {
-    kind: fired || boots.length > 0 ? 'reset' : 'host', ...dated(alarm),
+    kind: fired || boots.length > 0 ? 'reset' : 'host',
+    ...dated(alarm),
     text:
       sentence(cause && cause !== alarm ? `${say(alarm)} after ${say(cause)}` : say(alarm)) +
       (lost && !inquorate ? ` At that time ${say(lost)}.` : '') +
@@ -132,7 +133,8 @@ function rebootAnswer(run: Run, evidence: Evidence): DatedAnswer[] {
     return []
   return [
     {
-      kind: cause?.kind === 'panic' ? 'reset' : 'host', ...dated(run[0]),
+      kind: cause?.kind === 'panic' ? 'reset' : 'host',
+      ...dated(run[0]),
       text: sentence(
         `${say(ofKind(run, 'boot') ?? run[0])}${cause ? ` after ${say(cause)}` : '; these logs do not show why'}`,
       ),
@@ -168,7 +170,8 @@ function starvedAnswer(run: Run, cause: Entry, evidence: Evidence): DatedAnswer 
   const signs = within(evidence.timeline, { kinds: ['watchdog-armed', 'lock-lost'], node, from: 0, until: at }).at(-1)
   const how = 'the HA watchdog reset it, as it does after 60 s'
   return {
-    kind: 'reset', ...dated(run[0]),
+    kind: 'reset',
+    ...dated(run[0]),
     text: `${sentence(`${node} rebooted after ${say(cause)}`)} ${signs ? `Most likely ${how}` : `If HA was active there, ${how}`}.`,
     chain: [...inferred(links(evidence, 'trigger', [cause, signs])), ...inferred(links(evidence, 'fencing', run))],
     unknown: ["Whether the watchdog expired: its last lines are often lost. See pve-ha-crm's log on the other nodes."],

@@ -141,7 +141,9 @@ function failureAnswer(run: Run, evidence: Evidence): DatedAnswer {
     sayAgent(agent, main) ||
     (new Set(failed.map(one => one.action)).size > 1 ? '' : meaningOfResult(main.action, main.reason ?? main.value))
   return {
-    kind: 'resource', ...dated(run[0]), minor: recalled && !ban && !bar,
+    kind: 'resource',
+    ...dated(run[0]),
+    minor: recalled && !ban && !bar,
     text: sentence(failed.slice(0, 3).map(say).join(', and ')) + cause + consequence + repeats + sayStarted(started),
     chain: [
       ...links(evidence, 'context', hostTrouble(evidence, node, at)),

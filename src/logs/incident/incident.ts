@@ -77,7 +77,9 @@ async function incidentFrom(
   const layers = layersOf(given, chapters)
   return {
     tellers: tellers.map(({ node, maybe, known, logs: [log] }) => ({
-      node, maybe, known,
+      node,
+      maybe,
+      known,
       ...(log?.host !== undefined && { host: log.host }),
     })),
     events: interleaved(

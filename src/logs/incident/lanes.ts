@@ -55,7 +55,9 @@ export function lanesOf(
       time: clockOf(time),
       ...(pause >= 5_000 && time !== '' && { pause: spanOf(pause) }),
       cards: cards.map(({ node, told: lines, ...card }) => ({
-        ...card, lane: lanes.indexOf(node), places: places(lines),
+        ...card,
+        lane: lanes.indexOf(node),
+        places: places(lines),
         steps: lines.flatMap(one => steps.get(placeOf(one)) ?? []),
       })),
     }
@@ -66,8 +68,12 @@ export function lanesOf(
     [incident.dropped, 'earlier events were not kept: give a shorter span of the logs to see them'],
   ] as const
   return {
-    title, lanes: lanes.labels, rows, answers: answers.map(one => answerOf(one, rowOf)),
-    causes: incident.causes.map(cite), advice: incident.advice.map(cite),
+    title,
+    lanes: lanes.labels,
+    rows,
+    answers: answers.map(one => answerOf(one, rowOf)),
+    causes: incident.causes.map(cite),
+    advice: incident.advice.map(cite),
     notes: [...unread, ...leftOut.flatMap(([count, text]) => (count > 0 ? `${count} ${text}.` : []))],
   }
 }
@@ -95,7 +101,8 @@ function ringMoments({ events, timeline }: Incident, names: ReturnType<typeof na
     if (told[0]?.at !== undefined) at = clock(told[0])
     const who = `${nodes([...by].sort((a, b) => a - b))}: `
     const cards = by.map((node, i) => ({
-      node: names.get(node)?.name ?? `node ${node}`, kind: members ? 'corosync: membership' : 'corosync',
+      node: names.get(node)?.name ?? `node ${node}`,
+      kind: members ? 'corosync: membership' : 'corosync',
       text: text.startsWith(who) ? text.slice(who.length) : text,
       told: told.length === by.length ? told.slice(i, i + 1) : [...told],
     }))
@@ -158,9 +165,14 @@ function answerOf(
   rowOf: ReadonlyMap<string, number>,
 ): LaneAnswer {
   return {
-    time: clockOf(time), text, unknown, replay: replay && replayText(replay),
+    time: clockOf(time),
+    text,
+    unknown,
+    replay: replay && replayText(replay),
     chain: chain.map(link => ({
-      ...cite(link), role: link.role, inferred: link.inferred === true,
+      ...cite(link),
+      role: link.role,
+      inferred: link.inferred === true,
       time: link.role === 'outage' ? '' : (/\d\d:\d\d:\d\d/.exec(link.told[0]?.time ?? '')?.[0] ?? ''),
       rows: link.told.flatMap(one => rowOf.get(placeOf(one)) ?? []),
     })),

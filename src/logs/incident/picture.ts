@@ -40,7 +40,12 @@ export function pictureOf(title: string, { tellers, events, answers, causes }: I
     }
     const first = nodes.indexOf(by[0] ?? -1)
     return {
-      kind: members ? 'deliver' : 'operator', text, changes: [], sends: [], pictures: changed, network: '',
+      kind: members ? 'deliver' : 'operator',
+      text,
+      changes: [],
+      sends: [],
+      pictures: changed,
+      network: '',
       ...(first >= 0 && by.length === 1 && { at: first }),
       ...(at !== undefined && { time: at - begin }),
     }

@@ -157,7 +157,8 @@ function outranked(inquiry: Inquiry, { id, from }: Disruption): Link {
     host !== null && topOf(inquiry, resource) === top ? `${scoreText(score)} on ${hostAt(work, host).name}` : [],
   )
   return {
-    kind: 'promotion-score', ids: [top],
+    kind: 'promotion-score',
+    ids: [top],
     text: `${top} is demoted on ${hostAt(work, from).name}; its promotion scores are ${listText([...new Set(scores)])}`,
     guard: 'the agent sets promotion scores from the state of the data, and its log says why; constraints add to them',
   }
@@ -166,8 +167,11 @@ function outranked(inquiry: Inquiry, { id, from }: Disruption): Link {
 function causeOf({ decision, trials }: Inquiry, { reason, fencings, disruptions, links }: Group): Cause {
   const { kind, ids, guard, remedies = [] } = reason
   const cause = {
-    kind, ids, steps: [...fencings, ...disruptions.map(one => one.step)],
-    text: reason.text, consequences: [...new Set(links)],
+    kind,
+    ids,
+    steps: [...fencings, ...disruptions.map(one => one.step)],
+    text: reason.text,
+    consequences: [...new Set(links)],
   }
   const [first] = disruptions
   for (const remedy of remedies) {

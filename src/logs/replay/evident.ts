@@ -15,14 +15,16 @@ export function fencingReason(decision: Decision, host: number): Reason {
   if (cause?.kind === 'FailedThere') {
     const resource = resourceAt(work, cause.resource).name
     return {
-      kind: 'on-fail', ids: [resource, name],
+      kind: 'on-fail',
+      ids: [resource, name],
       text: `${resource} failed on ${name}${failureText(work, cause.resource, host)}, and on-fail of that operation is fence, which is the default for a stop`,
       guard: `fencing ensures that ${resource} does not run twice. Repair the operation, or raise its timeout if it was only slow; a replay cannot test either`,
     }
   }
   if (cause?.kind === 'Inquorate') return withoutQuorum(decision)
   return {
-    kind: 'node-lost', ids: [name],
+    kind: 'node-lost',
+    ids: [name],
     text: `${name} is unclean${cause ? `: ${causeText(cause, decision)}` : ''}`,
     guard: 'fencing protects the data, and no constraint or score keeps a resource on such a node',
   }
@@ -48,7 +50,8 @@ export function evidentReason(inquiry: Inquiry, disruption: Disruption): Reason 
   if (causes.includes('Redefined')) return configured(`a parameter of ${name} changed, and the agent cannot reload it`)
   if (!failed || causes.includes('MultiplyActive') || failureText(work, id, from) === '') return undefined
   return {
-    kind: 'failure', ids: [name],
+    kind: 'failure',
+    ids: [name],
     text: `${name} failed on ${hostAt(work, from).name}${failureText(work, id, from)}, and is recovered there as on-fail says`,
     guard: 'ignoring the failure would leave it broken. Repair the resource; a replay cannot test that',
   }
@@ -85,7 +88,8 @@ function withoutQuorum({ input }: Decision): Reason {
     ?.children.flatMap(set => set.children)
     .find(one => one.attributes.name === 'no-quorum-policy')?.attributes.value
   return {
-    kind: 'no-quorum-policy', ids: [],
+    kind: 'no-quorum-policy',
+    ids: [],
     text: `the partition has no quorum, and no-quorum-policy is ${policy ?? 'stop, the default'}`,
     guard:
       'no-quorum-policy keeps two partitions from running the same resource. `muster check corosync.conf` shows which losses keep quorum',
@@ -103,7 +107,9 @@ function disabled({ decision: { work }, subject }: Inquiry, id: number): Reason 
       guard: requested,
     }
   return {
-    kind: 'target-role', ids: [holder], text: `${holder} was disabled: its target-role is Stopped`,
+    kind: 'target-role',
+    ids: [holder],
+    text: `${holder} was disabled: its target-role is Stopped`,
     remedies: [settingMeta(holder, 'target-role', 'Started')],
   }
 }

@@ -92,7 +92,9 @@ function threshold(inquiry: Inquiry, id: number, from: number): Suspect {
   const { count } = failCountOn(work, id, from)
   const node = hostAt(work, from).name
   const reason = {
-    kind: 'migration-threshold' as const, ids: [name], undo: settingMeta(name, 'migration-threshold', '0'),
+    kind: 'migration-threshold' as const,
+    ids: [name],
+    undo: settingMeta(name, 'migration-threshold', '0'),
     text: `${name} reached its migration-threshold on ${node}${failureText(work, id, from)}`,
   }
   const cleanup = `Repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
@@ -108,7 +110,9 @@ function threshold(inquiry: Inquiry, id: number, from: number): Suspect {
 function colocation({ decision: { work } }: Inquiry, { name, dependent, primary, score }: Pull): Suspect {
   const [own, other] = [resourceAt(work, dependent).name, resourceAt(work, primary).name]
   return {
-    kind: 'colocation', ids: [name], guard: 'the configuration asks for it',
+    kind: 'colocation',
+    ids: [name],
+    guard: 'the configuration asks for it',
     text: `colocation ${name} (score ${scoreText(score)}) promotes ${own} ${score > 0 ? 'with' : 'away from'} ${other}`,
     undo: { text: `remove ${name}`, edit: root => withoutConstraints(root, one => idOf(one) === name) },
   }
@@ -116,7 +120,9 @@ function colocation({ decision: { work } }: Inquiry, { name, dependent, primary,
 
 function ticket(name: string, standby: boolean): Suspect {
   return {
-    kind: 'ticket', ids: [name], text: `ticket ${name} is ${standby ? 'in standby' : 'not granted'}`,
+    kind: 'ticket',
+    ids: [name],
+    text: `ticket ${name} is ${standby ? 'in standby' : 'not granted'}`,
     guard: 'the ticket keeps two sites from running the same resource',
     undo: {
       text: `no ticket ${name}`,
@@ -139,7 +145,9 @@ function location(inquiry: Inquiry, spot: Spot, { id: primitive, from }: Disrupt
     const rsc = element.attributes.rsc ?? resource
     const isLeft = (one: Element) => isManual(one) && one.attributes.rsc === rsc
     return {
-      kind: 'move-or-ban', ids: [id], undo,
+      kind: 'move-or-ban',
+      ids: [id],
+      undo,
       text: `${rsc} ${manualEffect(element)}; a move or ban command wrote this constraint, and it stays until it is cleared`,
       remedies: [{ text: clearAdvice(rsc), edit: root => withoutConstraints(root, isLeft) }],
     }
@@ -174,7 +182,9 @@ function health(node: string, score: number): Suspect {
     children: set.children.filter(one => one.attributes.name !== 'node-health-strategy'),
   })
   return {
-    kind: 'node-health', ids: [node], text: `the #health attributes give ${node} a score of ${scoreText(score)}`,
+    kind: 'node-health',
+    ids: [node],
+    text: `the #health attributes give ${node} a score of ${scoreText(score)}`,
     guard: 'node-health-strategy moves resources off a failing node; crm_mon -A shows the attributes',
     undo: { text: 'no node health', edit: root => withSection(root, 'crm_config', all => all.map(without)) },
   }
