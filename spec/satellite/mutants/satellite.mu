@@ -86,8 +86,8 @@ mutant CountsFromOne of Parent on SatellitesRestart {
 
 /// A satellite delivers the duplicates that restarted parents forward.
 mutant DeliversAgain of Satellite on SatellitesRetold {
-  change `when not isDuplicate(get(deliveredIds, from), messageId, payload) else "the message was delivered
-    before a gap"` to ``
+  change `when not isDuplicate(get(deliveredIds, from), messageId, payload)
+    else "the message was delivered before a gap"` to ``
   caught by once
 }
 

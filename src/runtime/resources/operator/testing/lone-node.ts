@@ -8,6 +8,7 @@ import { rec, setOf } from '../../../../core/value.ts'
 import { controllerStack } from '../../../../specs/stacks.ts'
 import { configureNode } from '../../../control/configure.ts'
 import { controlPath, openControl } from '../../../control/control.ts'
+import { withTools } from '../../../pacemaker-tools/service.ts'
 import { whyMissing } from '../../agents/missing.ts'
 import type { ActionResult, Operation } from '../../agents/operation.ts'
 import { findIn } from '../../agents/paths.ts'
@@ -76,6 +77,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     folder,
     sendSignal,
     stop: () => undefined,
+    withTools,
     log: () => undefined,
     executor: {
       run,
