@@ -349,14 +349,14 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:150 */
+/** spec/ticket/candidacy.mu:155 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
   if (!x.asked(16, !config.floating)) return x.refuse(16) // the stored state of a floating member may be outdated
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:154 */
+/** spec/ticket/candidacy.mu:159 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
   state.bid = x.wrote(17, stored)
@@ -364,14 +364,14 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:159 */
+/** spec/ticket/candidacy.mu:164 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(19, next)
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:163 */
+/** spec/ticket/candidacy.mu:168 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
@@ -383,7 +383,7 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:175 */
+/** spec/ticket/candidacy.mu:180 */
 function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: PartitionIs): void {
   const { state } = x
   if (x.asked(21, leftActive)) {
@@ -399,7 +399,7 @@ function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: Partiti
   checkEligibility(x, false)
 }
 
-/** spec/ticket/candidacy.mu:186 */
+/** spec/ticket/candidacy.mu:191 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
@@ -407,7 +407,7 @@ function onReport(x: CandidacyWork): void {
 
 /**
  * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:207)
+ * (spec/ticket/candidacy.mu:212)
  */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
@@ -424,20 +424,20 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
 
 /**
  * The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:226)
+ * (spec/ticket/candidacy.mu:231)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:228) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:233) */
 function onProbe(x: CandidacyWork): void {
   if (x.asked(27, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:238 */
+/** spec/ticket/candidacy.mu:243 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
   if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
@@ -445,18 +445,18 @@ function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEn
   recordHandlerResult(x, now)
 }
 
-/** spec/ticket/candidacy.mu:243 */
+/** spec/ticket/candidacy.mu:248 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   recordHandlerResult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:255 */
+/** spec/ticket/candidacy.mu:260 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/candidacy.mu:138 */
+/** spec/ticket/candidacy.mu:143 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -471,7 +471,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:170 */
+/** spec/ticket/candidacy.mu:175 */
 function applyBid(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -479,7 +479,7 @@ function applyBid(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:187 */
+/** spec/ticket/candidacy.mu:192 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
@@ -498,7 +498,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:211 */
+/** spec/ticket/candidacy.mu:216 */
 function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
@@ -511,7 +511,7 @@ function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:221 */
+/** spec/ticket/candidacy.mu:226 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -521,17 +521,17 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:232 */
+/** spec/ticket/candidacy.mu:237 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
   // there is no handler, or it is already running
   if (!x.asked(11, config.handler && !has(state.armed, deadline))) return
-  state.run = x.wrote(12, mod(int(state.run + 1, '234:13'), config.runs, '234:12'))
+  state.run = x.wrote(12, mod(int(state.run + 1, '239:13'), config.runs, '239:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:247 */
+/** spec/ticket/candidacy.mu:252 */
 function recordHandlerResult(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(13, now)
@@ -560,15 +560,23 @@ function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** spec/ticket/candidacy.mu:109 */
+/** Whether the site has quorum, or is not expected to report it. (spec/ticket/candidacy.mu:110) */
+function isServing(x: CandidacyReading): boolean {
+  const { config, state } = x
+  const p = state.partition
+  if (p !== null) return p.quorate
+  return !config.watches || !isWatched(x)
+}
+
+/** spec/ticket/candidacy.mu:114 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
   if (p !== null) return canRun(p)
-  return !config.watches || !isWatched(x) && !state.unavailable
+  return isServing(x) && !(config.watches && state.unavailable)
 }
 
-/** The reason, other than the handler, why this site may not own the ticket. (spec/ticket/candidacy.mu:115) */
+/** The reason, other than the handler, why this site may not own the ticket. (spec/ticket/candidacy.mu:120) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -588,10 +596,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('115:46')
+  return unmatched('120:46')
 }
 
-/** spec/ticket/candidacy.mu:123 */
+/** spec/ticket/candidacy.mu:128 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -630,35 +638,35 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 172, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 192, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 193, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
-  /* 3 */ { kind: 'assign', file, line: 194, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
-  /* 4 */ { kind: 'assign', file, line: 196, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
-  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'assign', file, line: 199, column: 5, text: 'partition := now', field: 'partition' },
-  /* 7 */ { kind: 'assign', file, line: 200, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 8 */ { kind: 'if', file, line: 212, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 9 */ { kind: 'if', file, line: 214, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 10 */ { kind: 'assign', file, line: 217, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 11 */ { kind: 'when', file, line: 233, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
-  /* 12 */ { kind: 'assign', file, line: 234, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 13 */ { kind: 'assign', file, line: 248, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 14 */ { kind: 'if', file, line: 252, column: 8, text: 'waiting' },
-  /* 15 */ { kind: 'assign', file, line: 253, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 16 */ { kind: 'when', file, line: 151, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
-  /* 17 */ { kind: 'assign', file, line: 155, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 18 */ { kind: 'assign', file, line: 156, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 19 */ { kind: 'assign', file, line: 160, column: 5, text: 'bid := next', field: 'bid' },
-  /* 20 */ { kind: 'assign', file, line: 164, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 21 */ { kind: 'if', file, line: 177, column: 8, text: 'leftActive' },
-  /* 22 */ { kind: 'assign', file, line: 177, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
-  /* 23 */ { kind: 'when', file, line: 182, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 24 */ { kind: 'assign', file, line: 183, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 25 */ { kind: 'assign', file, line: 208, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 26 */ { kind: 'if', file, line: 209, column: 8, text: 'surveying' },
-  /* 27 */ { kind: 'if', file, line: 229, column: 8, text: 'bidValue() > 0' },
-  /* 28 */ { kind: 'when', file, line: 239, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 177, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 197, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 198, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
+  /* 3 */ { kind: 'assign', file, line: 199, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
+  /* 4 */ { kind: 'assign', file, line: 201, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
+  /* 5 */ { kind: 'when', file, line: 203, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'assign', file, line: 204, column: 5, text: 'partition := now', field: 'partition' },
+  /* 7 */ { kind: 'assign', file, line: 205, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 8 */ { kind: 'if', file, line: 217, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 9 */ { kind: 'if', file, line: 219, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 10 */ { kind: 'assign', file, line: 222, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 238, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
+  /* 12 */ { kind: 'assign', file, line: 239, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 13 */ { kind: 'assign', file, line: 253, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 14 */ { kind: 'if', file, line: 257, column: 8, text: 'waiting' },
+  /* 15 */ { kind: 'assign', file, line: 258, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 16 */ { kind: 'when', file, line: 156, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
+  /* 17 */ { kind: 'assign', file, line: 160, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 18 */ { kind: 'assign', file, line: 161, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 19 */ { kind: 'assign', file, line: 165, column: 5, text: 'bid := next', field: 'bid' },
+  /* 20 */ { kind: 'assign', file, line: 169, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 21 */ { kind: 'if', file, line: 182, column: 8, text: 'leftActive' },
+  /* 22 */ { kind: 'assign', file, line: 182, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
+  /* 23 */ { kind: 'when', file, line: 187, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 24 */ { kind: 'assign', file, line: 188, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 25 */ { kind: 'assign', file, line: 213, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 26 */ { kind: 'if', file, line: 214, column: 8, text: 'surveying' },
+  /* 27 */ { kind: 'if', file, line: 234, column: 8, text: 'bidValue() > 0' },
+  /* 28 */ { kind: 'when', file, line: 244, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -689,7 +697,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '27e61742d8b30beb21821dfaf727f8e0540b0f16f705c986b48cb5f6e9268440',
+  hash: '94778eb89e596135cb8af3ccad0adf17344f3eb21f546d012964c90850b6e24a',
   config: settings.fields,
   phases: [],
   state: rules.state,

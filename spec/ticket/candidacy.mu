@@ -106,9 +106,14 @@ machine Candidacy {
   fn isWithdrawn(): bool = bid is Some(_) and bidValue() == 0
   /// Whether the site is surveyed all the time, and not only before elections.
   fn isWatched(): bool = bid is Some(_) or config.floating
+  /// Whether the site has quorum, or is not expected to report it.
+  fn isServing(): bool = match partition {
+    Some(p) => p.quorate
+    None => not config.watches or not isWatched()
+  }
   fn isAvailable(): bool = match partition {
     Some(p) => canRun(p)
-    None => not config.watches or not isWatched() and not unavailable
+    None => isServing() and not (config.watches and unavailable)
   }
 
   /// The reason, other than the handler, why this site may not own the ticket.
