@@ -41,9 +41,9 @@ test.each(['totem/sync', 'corosync/models/nodes', 'totem/mutants/evs', 'ticket/s
       code: /^string/,
       Name: /type|constant/,
     }
-    const { tokens, comments } = lex(text, name)
+    const { tokens, allComments } = lex(text, name)
     expect(tokens.filter(one => wanted[one.type]?.test(scopes[one.span.start] ?? '') === false)).toEqual([])
-    expect(comments.filter(one => !scopes[one.comment.span.start]?.startsWith('comment'))).toEqual([])
+    expect(allComments.filter(one => !scopes[one.comment.span.start]?.startsWith('comment'))).toEqual([])
     expect(open).toBe(0)
   },
 )

@@ -231,3 +231,7 @@ model M { nodes left: 1 of As  nodes right: 1 of Bs }`
   expect(withSettings('A { m: 2 }')).toEqual(['spec/story.mu:4 A has no configuration `m`'])
   expect(withSettings('C { n: 2 }')).toContain('spec/story.mu:4 stack As has no machine `C`')
 })
+
+test('a variant cannot be serialised as None', () => {
+  expect(errorsOf({ a: 'type T = A | B as "None"' }).join()).toContain('"None" cannot be the serialised name of `B`')
+})

@@ -127,7 +127,7 @@ export function declaresModel({ text }: Source, name: string): boolean {
 export function withLibrary(sources: readonly Source[], folder: string): readonly Source[] {
   if (path.resolve(folder) === shippedFolder()) return sources
   const own = new Set(sources.map(one => one.module))
-  if (sources.every(one => usesOf(one, false).every(name => own.has(name)))) return sources
+  if (sources.every(one => usesOf(one).every(({ module }) => own.has(module)))) return sources
   const library = readSources(shippedFolder(), `${libraryFiles}spec`, libraryModules)
   return closure([...library, ...sources], sources)
 }
@@ -173,12 +173,18 @@ export async function parsedSource(one: Source): Promise<Source & Parsed> {
 export function closure(sources: readonly Source[], roots: readonly Source[]): Source[] {
   const all = new Map(sources.map(one => [one.module, one]))
   const found = new Map(roots.map(one => [one.module, one]))
-  const usedBy = (source: Source): Source[] =>
-    usesOf(source, true).flatMap(name =>
-      candidateModules(name, source)
+  const usedBy = (source: Source): Source[] => {
+    const find = (path: string): Source[] =>
+      candidateModules(path, source)
         .flatMap(module => found.get(module) ?? all.get(module) ?? [])
-        .slice(0, 1),
-    )
+        .slice(0, 1)
+    return usesOf(source).flatMap(({ module, names }) => {
+      const [named] = find(module)
+      // An alias applies only to what is missing. A project's own module may have a path that the library once had.
+      const missing = named ? names.filter(name => !declares(named, name)) : ['', ...names]
+      return [...(named ? [named] : []), ...missing.flatMap(name => find(aliasedUse(module, name).module))]
+    })
+  }
   for (const source of found.values()) {
     // A part is checked with the machine that includes it.
     const machines = /^\s*part\s+of\b/m.test(source.text)
@@ -191,15 +197,34 @@ export function closure(sources: readonly Source[], roots: readonly Source[]): S
   return [...found.values()]
 }
 
-/** The modules that a file uses or includes, without parsing, and in any layout; on request also the targets of their aliases. */
-function usesOf({ text }: Source, aliases: boolean): string[] {
+/** The modules that a file uses or includes, with the imported names. It does not parse, and accepts any layout. */
+function usesOf({ text }: Source): { readonly module: string; readonly names: readonly string[] }[] {
   const code = text.replace(/\/\/.*|"(?:[^"\\\n]|\\.)*"/g, '')
   const found = code.matchAll(/\b(?:use|include)\s+(\w+(?:\s*[/-]\s*\w+)*)(?:\s*:\s*(\w+(?:\s*,\s*\w+)*))?/g)
-  return [...found].flatMap(([, path = '', names = '']) => {
-    const module = path.replace(/\s/g, '')
-    const targets = aliases ? ['', ...names.split(',')].map(name => aliasedUse(module, name.trim()).module) : []
-    return [...new Set([module, ...targets])]
-  })
+  return [...found].map(([, path = '', names = '']) => ({
+    module: path.replace(/\s/g, ''),
+    names: names.match(/\w+/g) ?? [],
+  }))
+}
+
+const declaredNames = new WeakMap<Source, ReadonlySet<string>>()
+
+/** Whether a line of the file begins with a declaration of this name, or the file re-exports it. */
+function declares(source: Source, name: string): boolean {
+  if (!declaredNames.has(source)) {
+    const declaration =
+      /^(?:(?:ordered|extern) +)?(?:type|opaque|const|fn|signal|message|machine|monitor|stack|model) +(\w+)/gm
+    const reExported =
+      source.text
+        .match(/^export +use\b(?:.*,\s*\n)*.*/gm)
+        ?.join(' ')
+        .match(/\w+/g) ?? []
+    declaredNames.set(
+      source,
+      new Set([...[...source.text.matchAll(declaration)].map(([, one = '']) => one), ...reExported]),
+    )
+  }
+  return declaredNames.get(source)?.has(name) === true
 }
 
 /** All machines and monitors of a program by name. */

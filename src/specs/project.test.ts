@@ -48,6 +48,14 @@ describe('a project', () => {
     expect(program && [...modelsOf(program).keys()].sort()).toEqual(['RingRules', 'Three', 'Two'])
   })
 
+  test('may have a module at a path that the library once had', async () => {
+    const { diagnostics } = await specsOf({
+      'spec/a.mu': 'use models/conf-device: Own\nuse muster/types: Ring\nmodel M { nodes 1 of Own }',
+      'spec/models/conf-device.mu': 'machine DeviceClient {}\nstack Own = DeviceClient',
+    })
+    expect(diagnostics.filter(one => one.severity === 'error')).toEqual([])
+  })
+
   test('gets the error for a duplicate machine name in its own file', async () => {
     const { diagnostics } = await specsOf({
       'spec/a.mu': 'use muster/totem/sync: Sync',

@@ -71,12 +71,19 @@ export function run(names: readonly string[], options: MutateOptions): Promise<n
   )
 }
 
-async function mutate(names: readonly string[], options: MutateOptions, leader?: Leader): Promise<number> {
+/** The name by which a machine that is declared as `Name as "Other"` is known outside the spec. */
+function serialisedName(name: string, sources: readonly { readonly text: string }[]): string {
+  const declared = sources.flatMap(({ text }) => [...text.matchAll(/\bmachine\s+(\w+)\s+as\s+"(\w+)"/g)])
+  return declared.find(([, source]) => source === name)?.[2] ?? name
+}
+
+async function mutate(given: readonly string[], options: MutateOptions, leader?: Leader): Promise<number> {
   const specs = await loadSpecs(options.spec)
   printProblems(specs)
   const { program } = specs
   if (!program) return misuse
   const machines = machinesOf(program)
+  const names = given.map(name => (machines.has(name) ? name : serialisedName(name, specs.sources)))
   const unknown = [...names].find(name => !machines.has(name))
   if (unknown !== undefined) return refuse(`unknown machine ${unknown}; available: ${[...machines.keys()].join(', ')}`)
   const unknownOperator = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))

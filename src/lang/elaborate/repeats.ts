@@ -51,7 +51,7 @@ export function checkSourceNames(where: Where, names: readonly Ident[]): void {
     const [form, letter] = /^[A-Z]/.test(source)
       ? [/^[A-Z][A-Za-z\d]*$/, 'a capital']
       : [/^[a-z][A-Za-z\d]*$/, 'a small']
-    if (!form.test(text) || text === source)
+    if (!form.test(text) || [source, 'None', 'Some'].includes(text))
       report(
         where,
         'MU021',
