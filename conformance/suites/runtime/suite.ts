@@ -123,7 +123,7 @@ const overQuorum = `use muster/totem/evs: Evs
 use muster/totem/totempg: Totempg
 use muster/totem/sync: Sync
 use muster/groups/cpg: Cpg
-use muster/votequorum/votequorum: Votequorum, QuorumChanged
+use muster/votequorum: Votequorum, QuorumChanged
 message Follow
 signal Led(leader: Node)
 machine Mine {

@@ -60,7 +60,8 @@ describe('the counterexamples of all combinations of options', () => {
     expect(texts('oneQuorate', 'two_node')).toContain('pair()')
     expect(texts('oneQuorate', 'qdevice: ffsplit')).toEqual(['registered()'])
     for (const { lines } of causes)
-      for (const { file, line } of lines) expect(`${file}:${line}`).toMatch(/^spec\/votequorum\/votequorum\.mu:[1-9]\d*$/)
+      for (const { file, line } of lines)
+        expect(`${file}:${line}`).toMatch(/^spec\/votequorum\/votequorum\.mu:[1-9]\d*$/)
   })
 
   it('list the other options and cluster sizes with which they occur', () => {

@@ -143,8 +143,12 @@ function lanesOf(place, top) {
     const before = pictureAt(node, i - 1)
     const x = laneAt(node)
     const line = element('line', {
-      x1: x, x2: x, y1: place * rowHeight - top, y2: (place + 1) * rowHeight - top,
-      stroke: picture.up ? color(picture.phase) : 'var(--down)', 'stroke-width': picture.up ? 6 : 2,
+      x1: x,
+      x2: x,
+      y1: place * rowHeight - top,
+      y2: (place + 1) * rowHeight - top,
+      stroke: picture.up ? color(picture.phase) : 'var(--down)',
+      'stroke-width': picture.up ? 6 : 2,
       ...(picture.up ? {} : { 'stroke-dasharray': '2 4' }),
     })
     line.style.pointerEvents = 'none'
@@ -349,13 +353,21 @@ addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || by('keys').open) return
   const page = Math.max(1, Math.floor(scroll.clientHeight / rowHeight) - 3)
   const does = {
-    ArrowDown: () => move(1), j: () => move(1), ArrowRight: () => move(1),
-    ArrowUp: () => move(-1), k: () => move(-1), ArrowLeft: () => move(-1),
-    Home: () => choose(-1), End: () => choose(rows.at(-1) ?? -1),
+    ArrowDown: () => move(1),
+    j: () => move(1),
+    ArrowRight: () => move(1),
+    ArrowUp: () => move(-1),
+    k: () => move(-1),
+    ArrowLeft: () => move(-1),
+    Home: () => choose(-1),
+    End: () => choose(rows.at(-1) ?? -1),
     PageDown: () => choose(rows[Math.min(rows.length - 1, (places.get(chosen) ?? -1) + page)] ?? -1),
     PageUp: () => choose(rows[(places.get(chosen) ?? 0) - page] ?? -1),
-    n: () => nextMatch(1), N: () => nextMatch(-1), '/': () => by('search').focus(),
-    t: theme, '?': () => by('keys').showModal(),
+    n: () => nextMatch(1),
+    N: () => nextMatch(-1),
+    '/': () => by('search').focus(),
+    t: theme,
+    '?': () => by('keys').showModal(),
   }[event.key]
   if (!does) return
   event.preventDefault()
