@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import { defineConfig } from 'vitest/config'
+import { defaultExclude, defineConfig } from 'vitest/config'
+import { slowTests } from './src/testing/slow-tests.ts'
 
 const root = import.meta.dirname
 
@@ -15,10 +16,12 @@ const whatWasBuilt = {
   },
 }
 
-export default defineConfig({
+// The modes `quick` and `slow` divide the test files between them. Any other mode runs them all.
+export default defineConfig(({ mode }) => ({
   plugins: [whatWasBuilt],
   test: {
-    include: ['src/**/*.test.ts', 'conformance/**/*.test.ts'],
+    include: mode === 'slow' ? [...slowTests] : ['src/**/*.test.ts', 'conformance/**/*.test.ts'],
+    exclude: [...defaultExclude, ...(mode === 'quick' ? slowTests : [])],
     globalSetup: 'src/testing/build.ts',
     setupFiles: 'src/testing/setup.ts',
     server: { deps: { external: [/\/dist\//] } },
@@ -31,4 +34,4 @@ export default defineConfig({
     // By default a core is left alone; nobody waits beside.
     maxWorkers: availableParallelism(),
   },
-})
+}))
