@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '300b976769ddcac6af5436110155cc6e27908d0d0cf002c7f58e4b22f2e53ffb',
+  hash: 'a63a7d422f32162a579ac5ce5b73289a49368b5ea815ab520eb0c50c59df2ebb',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -241,6 +241,7 @@ import {
 import {
   afterOpposites,
   assumingActive,
+  assumingPromoted,
   handsOver,
   isVacated,
   mayRunWithoutTicket,
@@ -1959,7 +1960,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:27)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:28)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -1968,7 +1969,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:30)
+ * (spec/cluster/controller/transition.mu:31)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
@@ -1976,7 +1977,7 @@ function afterEvent(x: ControllerWork): void {
     79,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:31:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:32:28'),
       }),
     }),
   )
@@ -2000,7 +2001,7 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:47)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:48)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
@@ -2028,7 +2029,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(91, size(next) !== 0); turn++) {
-    round(turn, 100000, 'spec/cluster/controller/transition.mu:62:5')
+    round(turn, 100000, 'spec/cluster/controller/transition.mu:63:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2041,7 +2042,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:67:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:68:39')),
         ] as const
       ),
     ),
@@ -2050,7 +2051,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:71)
+ * (spec/cluster/controller/transition.mu:72)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2065,7 +2066,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:74:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:75:71').begun
       ),
   )) {
     return next
@@ -2073,10 +2074,10 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:83) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:84) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:84:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:85:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(94, isFull(x, h))) {
@@ -2091,23 +2092,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:91) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:92) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:92:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:93:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:93:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:94:54'))
   for (let turn = 0; x.asked(96, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:93:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:94:5')
     if (x.asked(
       97,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:95:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:96:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:95:41'),
-          'spec/cluster/controller/transition.mu:95:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:96:41'),
+          'spec/cluster/controller/transition.mu:96:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:95:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:96:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2119,14 +2120,14 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:102) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:103) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(99, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       100,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:105:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:106:39')),
     )
     state.steps = x.wrote(101, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -2134,11 +2135,11 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:118)
+ * (spec/cluster/controller/transition.mu:119)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:119:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:120:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2147,7 +2148,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
- * (spec/cluster/controller/transition.mu:125)
+ * (spec/cluster/controller/transition.mu:126)
  */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
@@ -2158,7 +2159,7 @@ function compareParameters(x: ControllerWork): void {
     ),
   )) {
     const instances = outdatedOn(
-      itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/transition.mu:127:34'),
+      itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/transition.mu:128:34'),
     )
     if (x.asked(103, size(instances) !== 0)) {
       state.comparing = x.wrote(104, put(state.comparing, n, state.replica.place))
@@ -2171,7 +2172,7 @@ function compareParameters(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:136)
+ * (spec/cluster/controller/transition.mu:137)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -2183,7 +2184,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
 /**
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
- * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller/transition.mu:145)
+ * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller/transition.mu:146)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2200,15 +2201,16 @@ function computeTransition(x: ControllerWork): void {
         cib.nodes,
         h,
         withReloads(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:152:35'),
-          valueAt(state.reloadable, n, 'spec/cluster/controller/transition.mu:152:49'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:153:35'),
+          valueAt(state.reloadable, n, 'spec/cluster/controller/transition.mu:153:49'),
         ),
-        'spec/cluster/controller/transition.mu:152:7',
+        'spec/cluster/controller/transition.mu:153:7',
       ),
     })
   }
   state.stale = x.wrote(110, false)
-  const transition = runScheduler(state.partial ? assumingActive(cib) : cib)
+  const assumed = assumingPromoted(cib)
+  const transition = runScheduler(state.partial ? assumingActive(assumed) : assumed)
   const probing = promotingAfterProbes(canonicalSteps(transition))
   const all = afterOpposites(probing, cib)
   state.steps = x.wrote(
@@ -2238,7 +2240,7 @@ function computeTransition(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(125, put(state.vacant, ticket, !state.partial && isVacated(transition.work, all, ticket)))
-    if (x.asked(126, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:171:10') && !done2)) {
+    if (x.asked(126, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:173:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2260,17 +2262,17 @@ function computeTransition(x: ControllerWork): void {
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:203)
+ * (spec/cluster/controller/transition.mu:205)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:204:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:206:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:206:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:208:59'))
         : false,
   )
   if (x.asked(132, hostOf(step) === null || unreachable)) {
@@ -2282,7 +2284,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:213:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:215:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(135, withBegun(state.index, id, step.deed))
@@ -2306,7 +2308,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:226:13'), {
+              alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:228:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -2372,8 +2374,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:259:52')),
-                'spec/cluster/controller/transition.mu:259:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:261:52')),
+                'spec/cluster/controller/transition.mu:261:9',
               ),
             }),
           }),
@@ -2396,7 +2398,7 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:272)
+ * (spec/cluster/controller/transition.mu:274)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -2503,51 +2505,51 @@ function patience(x: ControllerReading): number {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:43)
+ * (spec/cluster/controller/transition.mu:44)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster/controller/transition.mu:80 */
+/** spec/cluster/controller/transition.mu:81 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:110 */
+/** spec/cluster/controller/transition.mu:111 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:114:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:114:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:115:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:115:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
 }
 
-/** spec/cluster/controller/transition.mu:186 */
+/** spec/cluster/controller/transition.mu:188 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:188:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:190:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:191:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:193:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller/transition.mu:197) */
+/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller/transition.mu:199) */
 function withPendingStep({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
     ? withMigrationRoute(
         withPendingOperation(before2, job),
         job,
-        valueAt(state.routes, id, 'spec/cluster/controller/transition.mu:198:85'),
+        valueAt(state.routes, id, 'spec/cluster/controller/transition.mu:200:85'),
         state.replica.cluster.cib,
       )
     : withPendingOperation(before2, job)
@@ -2649,88 +2651,88 @@ const sites: readonly Site[] = [
   /* 75 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
   /* 76 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 27, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 31, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 38, column: 8, text: 'remotes != {} and idle()' },
-  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 48, column: 10, text: 'not awaitingNodes', reason: 'the starting cluster still waits for its nodes' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 49, column: 8, text: 'aborted' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 50, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'aborted and config.reloads and not underWay()' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'aborted and (not underWay() and comparing == {} or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'aborted' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 7, text: 'due := {}', field: 'due' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 91 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 62, column: 11, text: 'next != []' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 73, column: 5, text: 'due := {}', field: 'due' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 74, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 94 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 85, column: 21, text: 'isFull(h)' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 85, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 93, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 98, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 104, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 105, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 106, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 102 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 119, column: 11, text: 'unblockedLasting() != {}' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 128, column: 10, text: 'instances != {}' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 129, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 12, text: 'n == self' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 137, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 138, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 147, column: 8, text: 'cleanups != {} and not partial' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 158, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 159, column: 8, text: 'away != {}' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 160, column: 8, text: 'doubted != {}' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 161, column: 8, text: 'not partial' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 162, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 163, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 164, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 167, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 168, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 7, text: 'vacant[ticket] := not partial and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'vacant[ticket] and not done' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 44, text: 'partial := true', field: 'partial' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 177, column: 12, text: 'remotes != {}' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 211, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 12, text: 'h in remotes' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 12, text: 'id in routes' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 9, text: 'own := withPendingStep(own, id, job)', field: 'own' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 237, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 74, text: 'partial := true', field: 'partial' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 12, text: 'Some(h) == place()' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 12, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 254, column: 29, text: 'exposed' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 43, text: 'Some(h) == place()' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 261, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 9, text: 'released := true', field: 'released' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
-  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 276, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 9, text: 'partial := true', field: 'partial' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 28, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 35, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'remotes != {} and idle()' },
+  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 49, column: 10, text: 'not awaitingNodes', reason: 'the starting cluster still waits for its nodes' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 50, column: 8, text: 'aborted' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 51, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'aborted and config.reloads and not underWay()' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'aborted and (not underWay() and comparing == {} or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 7, text: 'due := {}', field: 'due' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 91 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'next != []' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 74, column: 5, text: 'due := {}', field: 'due' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 75, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 94 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 86, column: 21, text: 'isFull(h)' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 86, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 94, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 105, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 106, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 107, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 102 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 120, column: 11, text: 'unblockedLasting() != {}' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 10, text: 'instances != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 130, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 12, text: 'n == self' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 138, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 148, column: 8, text: 'cleanups != {} and not partial' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 161, column: 8, text: 'away != {}' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 162, column: 8, text: 'doubted != {}' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 162, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 163, column: 8, text: 'not partial' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 163, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 164, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 167, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 168, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 169, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 172, column: 7, text: 'vacant[ticket] := not partial and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 10, text: 'vacant[ticket] and not done' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 175, column: 44, text: 'partial := true', field: 'partial' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 12, text: 'remotes != {}' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 211, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 213, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 12, text: 'h in remotes' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 12, text: 'id in routes' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 231, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 9, text: 'own := withPendingStep(own, id, job)', field: 'own' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 239, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 74, text: 'partial := true', field: 'partial' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 12, text: 'Some(h) == place()' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 12, text: 'Some(h) == place()' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 256, column: 29, text: 'exposed' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 43, text: 'Some(h) == place()' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 263, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 9, text: 'released := true', field: 'released' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
+  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 278, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 9, text: 'partial := true', field: 'partial' },
   /* 160 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 161 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
@@ -2950,7 +2952,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd5ebad55434acd3211a870a9ba13209db94ac003c34886683f206518e11ce2d2',
+  hash: '332ecc0892975c5026ee9485f14feb7793b7091504d1f18f97f010f760a0d694',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '8ad9428217bc6fda9461fb42502109484e2d0af9173344cfba6fca47823bc322',
+  hash: '639e57a668b64deb5b4c867821cb154975081befb4075ed9915ba5d78f56ce43',
   config: settings.fields,
   phases: [],
   state: rules.state,

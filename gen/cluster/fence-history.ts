@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '7cc46fb8482df780eaf34593b9fea4c71171058a85f4f1217115a8d546979e11',
+  hash: 'f68ffb3e85c4205e72934dd4a1d1ca62ba639a871b6decaf6d8123857bc17aa5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -763,7 +763,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'bbd4611aa7ab9f4d258a7bfc1396b42043b1f732e436f6c2cedcf1d7a00fa892',
+  hash: '146a3240143e3bbf4d4d1bebe930bf3f3b13588cbf02a8ec31fdc141c1bc270a',
   config: settings.fields,
   phases: [],
   state: rules.state,

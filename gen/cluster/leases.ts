@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '291c81f262faa54a14f0caddb056d297ce2531c5ae32bfa1b0017b4381f53ab9',
+  hash: 'fcc980d00ec893678062a44791a5b4f2926d2f533da385c9300feb8a499d2816',
   config: settings.fields,
   phases: [],
   state: rules.state,

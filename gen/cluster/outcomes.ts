@@ -365,14 +365,33 @@ export function withPendingOperation(own: Own, job: Job): Own {
               new List<Outcome>(
                 outcomesOf(own, job).items.filter(o => !replaces(o, job) && (!cancelsMonitors(job) || o.status !== -1)),
               ),
-              withInheritedMark(own, job, outcome(job, -1, -1, 0, false)),
+              withInheritedMark(own, job, pendingEntry(own, job)),
             ),
           )
 }
 
 /**
+ * The entry of a pending operation. A stop that follows a failed demotion says so, by 8 (running promoted) in place of its expected code.
+ * (spec/cluster/outcomes.mu:186)
+ */
+export function pendingEntry(own: Own, job: Job): Outcome {
+  const entry = outcome(job, -1, -1, 0, false)
+  return job.task === 'stop' && mayStillBePromoted(outcomesOf(own, job)) ? alter(entry, { expected: 8 }) : entry
+}
+
+/** Whether the last demotion has failed, and no stop has ended since. (spec/cluster/outcomes.mu:192) */
+export function mayStillBePromoted(outcomes: List<Outcome>): boolean {
+  return outcomes.items.some(
+    o => !o.latest &&
+      (o.status === -1
+        ? o.task === 'stop' && o.expected === 8
+        : o.task === 'demote' && (o.status !== 0 || o.code !== 0))
+  )
+}
+
+/**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:187)
+ * does. (spec/cluster/outcomes.mu:200)
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -414,10 +433,10 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:215)
+ * (spec/cluster/outcomes.mu:228)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '216:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '229:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -434,14 +453,14 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:230 */
+/** spec/cluster/outcomes.mu:243 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
 /**
  * Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
- * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:235)
+ * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:248)
  */
 export function withReloadResult(own: Own, job: Job, ending: Ending): Own {
   const all = outcomesOf(own, job)
@@ -460,7 +479,7 @@ export function withReloadResult(own: Own, job: Job, ending: Ending): Own {
 /**
  * Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
  * halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:251)
+ * (spec/cluster/outcomes.mu:264)
  */
 export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   const pending = first(
@@ -470,7 +489,7 @@ export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   return now
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:262) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:275) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -482,7 +501,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
   })
 }
 
-/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:272) */
+/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:285) */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
@@ -497,7 +516,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:281)
+ * (spec/cluster/outcomes.mu:294)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -508,7 +527,7 @@ export function withoutHistory(own: Own, name2: string): Own {
 
 /**
  * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
- * (spec/cluster/outcomes.mu:288)
+ * (spec/cluster/outcomes.mu:301)
  */
 export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
@@ -517,7 +536,7 @@ export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedS
 /**
  * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
  * since no probe would find them, and those that are running and `pinned`, which means under a ticket's `loss-policy=fence`.
- * (spec/cluster/outcomes.mu:292)
+ * (spec/cluster/outcomes.mu:305)
  */
 export function keptByCleanup(
   own: Own,
@@ -534,7 +553,7 @@ export function keptByCleanup(
 
 /**
  * Deletes the fail counts of these resources, and their histories except for the `kept` instances.
- * (spec/cluster/outcomes.mu:299)
+ * (spec/cluster/outcomes.mu:312)
  */
 export function withHistoriesErased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
   return alter(own, {
@@ -549,7 +568,7 @@ export function withHistoriesErased(own: Own, names: SortedSet<string>, kept: So
 
 /**
  * Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
- * (spec/cluster/outcomes.mu:309)
+ * (spec/cluster/outcomes.mu:322)
  */
 export function stopAgain(h: History): History {
   return alter(h, {
@@ -563,7 +582,7 @@ export function stopAgain(h: History): History {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:318)
+ * (spec/cluster/outcomes.mu:331)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
@@ -573,7 +592,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:328) */
+/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:341) */
 export function withoutMonitor(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -582,7 +601,7 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:332) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:345) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -597,7 +616,7 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:343)
+ * (spec/cluster/outcomes.mu:356)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
@@ -605,7 +624,7 @@ export function withUnfencedMark(own: Own): Own {
 
 /**
  * Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
- * (spec/cluster/outcomes.mu:354)
+ * (spec/cluster/outcomes.mu:367)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -615,7 +634,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:365) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:378) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -624,7 +643,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending operation may have left it running.
- * (spec/cluster/outcomes.mu:371)
+ * (spec/cluster/outcomes.mu:384)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'ba379adb03e8129af4c990d7386d73b619ba871cc2d02a674dde542d43d84d10',
+  hash: '18d264a406cd5fd98e3308ddad07bfd1e6e4428a83edfa9964288be512ab7633',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'db7a0a1922204bcd89b4bc1877220b63d15367db52410c6249334eb1cf7a7023',
+  hash: 'e0f07c296239345895892bb4fad85b4e187ce10ec74648004d8035a13b8860fa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -21,7 +21,7 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
-import { mayRun, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { type Own, mayRun, mayStillBePromoted, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isClean, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Step, inFlight, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
@@ -37,7 +37,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
  */
 
 const file = 'spec/cluster/ticket-loss.mu'
-const { int, itemAt, round, valueAt } = partialOps(file)
+const { int, itemAt, replaceAt, round, valueAt } = partialOps(file)
 
 /** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:15) */
 export function dependencies(cib: Cib): List<Ticket> {
@@ -131,7 +131,48 @@ export function assumingActive(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/ticket-loss.mu:77 */
+/**
+ * Records instances as promoted if their demotion has failed and their promoted role has lost a ticket with `loss-policy=fence`, so
+ * that their nodes are fenced. The scheduler, like Pacemaker's, takes such an instance for unpromoted, and would wait for its stop.
+ * (spec/cluster/ticket-loss.mu:79)
+ */
+export function assumingPromoted(cib: Cib): Cib {
+  const lost = new List<Ticket>(
+    dependencies(cib).items.filter(
+      t => t.loss === 'fence' && t.role === promoted && !has(keysOf(cib.tickets), t.ticket)
+    ),
+  )
+  if (size(lost) === 0 || !optionsOf(cib).fencing || optionsOf(cib).maintenance) {
+    return cib
+  }
+  const names = dependentsOfAll(cib, lost)
+  let nodes: List<NodeEntry> = cib.nodes
+  for (const n of indices(nodes).items) {
+    let own: Own = nodeHistoryOf(itemAt(nodes, n, '89:29'))
+    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '90:55').name))) {
+      const entries = itemAt(own.histories, i2, '91:21').outcomes
+      if (mayStillBePromoted(entries)) {
+        const last2 = new List<Outcome>(entries.items.filter(o => o.interval === 0 && !o.latest))
+        own = alter(own, {
+          histories: replaceAt(
+            own.histories,
+            i2,
+            alter(itemAt(own.histories, i2, '94:9'), {
+              outcomes: new List<Outcome>(
+                last2.items.map(o2 => alter(o2, { task: 'promote', status: 0, code: 0, expected: 0 })),
+              ),
+            }),
+            '94:9',
+          ),
+        })
+        nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '95:37'), own), '95:9')
+      }
+    }
+  }
+  return alter(cib, { nodes })
+}
+
+/** spec/cluster/ticket-loss.mu:102 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== -1 || !among<string>(o.task, 'monitor', 'reload-agent')).map(
@@ -145,7 +186,7 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
  * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
- * (spec/cluster/ticket-loss.mu:87)
+ * (spec/cluster/ticket-loss.mu:112)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -165,20 +206,23 @@ export function urgentSteps(
   )
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '96:3')
+    round(turn, limit, '121:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '98:79').after, id3)))
+    more = only(
+      without(keysOf(steps), wanted),
+      id3 => more.items.some(m => has(valueAt(steps, m, '123:79').after, id3)),
+    )
   }
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '101:29'), itemAt(flying, i, '101:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '126:29'), itemAt(flying, i, '126:37')] as const)),
   )
 }
 
 /**
  * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:105)
+ * (spec/cluster/ticket-loss.mu:130)
  */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
@@ -186,7 +230,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
     const { host, job } = it
     if (probedResource(step) !== null) {
       return !has(names, job.name) ||
-        nodeHistoryOf(itemAt(cib.nodes, host, '108:36')).histories.items.some(
+        nodeHistoryOf(itemAt(cib.nodes, host, '133:36')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -194,7 +238,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      nodeHistoryOf(itemAt(cib.nodes, host2, '111:36')).histories.items.some(
+      nodeHistoryOf(itemAt(cib.nodes, host2, '136:36')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -209,7 +253,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:119)
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:144)
  */
 export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -220,7 +264,7 @@ export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: s
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:126)
+ * (spec/cluster/ticket-loss.mu:151)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -240,7 +284,7 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 /**
  * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
- * (spec/cluster/ticket-loss.mu:140)
+ * (spec/cluster/ticket-loss.mu:165)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
@@ -259,9 +303,9 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
             steps = put(
               steps,
               id2,
-              alter(valueAt(steps, id2, '148:9'), {
+              alter(valueAt(steps, id2, '173:9'), {
                 after: union(
-                  valueAt(steps, id2, '148:28').after,
+                  valueAt(steps, id2, '173:28').after,
                   without(probes, withSuccessors(steps, setOf<number>([id2]))),
                 ),
               }),
@@ -280,7 +324,7 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:157)
+ * that one. (spec/cluster/ticket-loss.mu:182)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))

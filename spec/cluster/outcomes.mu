@@ -178,9 +178,22 @@ fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory =
     job,
     append(
       [o for o in outcomesOf(own, job) where not replaces(o, job) and (not cancelsMonitors(job) or o.status != -1)],
-      withInheritedMark(own, job, outcome(job, -1, -1, 0, false))
+      withInheritedMark(own, job, pendingEntry(own, job))
     )
   )
+
+/// The entry of a pending operation. A stop that follows a failed demotion says so, by 8 (running promoted) in place of its expected code.
+fn pendingEntry(own: NodeHistory, job: Job): OpHistoryEntry {
+  let entry = outcome(job, -1, -1, 0, false)
+  return if job.task == "stop" and mayStillBePromoted(outcomesOf(own, job)) then entry with { expected: 8 } else entry
+}
+
+/// Whether the last demotion has failed, and no stop has ended since.
+fn mayStillBePromoted(outcomes: list<OpHistoryEntry>): bool =
+  exists o in outcomes:
+    not o.isLastFailure
+      and if o.status == -1 then o.task == "stop" and o.expected == 8
+      else o.task == "demote" and (o.status != 0 or o.code != 0)
 
 /// Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
 /// does.

@@ -2,7 +2,7 @@
 /// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
 /// `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
 
-use cluster/outcomes: mayRun, nodeHistoryOf
+use cluster/outcomes: mayRun, mayStillBePromoted, nodeHistoryOf
 use cluster/peers: isClean, withNodeHistory
 use cluster/recovery: lineage
 use cluster/steps: Step, inFlight, probedResource, taskOf, withSuccessors
@@ -73,6 +73,31 @@ fn assumingActive(cib: Cib): Cib =
       for n in cib.nodes
     ]
   }
+
+/// Records instances as promoted if their demotion has failed and their promoted role has lost a ticket with `loss-policy=fence`, so
+/// that their nodes are fenced. The scheduler, like Pacemaker's, takes such an instance for unpromoted, and would wait for its stop.
+fn assumingPromoted(cib: Cib): Cib {
+  let lost = [
+    t
+    for t in dependencies(cib)
+    where t.loss == "fence" and t.role == promoted and t.ticket not in keys(cib.tickets)
+  ]
+  if lost == [] or not optionsOf(cib).fencing or optionsOf(cib).maintenance { return cib }
+  let names = dependentsOfAll(cib, lost)
+  var nodes = cib.nodes
+  for n in indices(nodes) {
+    var own = nodeHistoryOf(nodes[n])
+    for i in [i for i in indices(own.histories) where own.histories[i].name in names] {
+      let entries = own.histories[i].entries
+      if mayStillBePromoted(entries) {
+        let last = [o for o in entries where o.interval == 0 and not o.isLastFailure]
+        own.histories[i].entries := [o with { task: "promote", status: 0, code: 0, expected: 0 } for o in last]
+        nodes[n] := withNodeHistory(nodes[n], own)
+      }
+    }
+  }
+  return cib with { nodes: nodes }
+}
 
 fn atWorst(outcomes: list<OpHistoryEntry>): list<OpHistoryEntry> =
   [

@@ -260,3 +260,19 @@ export function unpromoted(given2: Cluster): Cluster {
   })
   return alter(given2, { cib })
 }
+
+/**
+ * `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
+ * (spec/cluster/models/cibs.mu:121)
+ */
+export function promotionTicketed(given2: Cluster): Cluster {
+  let cluster2: Cluster = promotable(given2, false)
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
+      constraints: List.of<Constraint>(
+        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: 4, loss: 'fence' }) }),
+      ),
+    }),
+  })
+  return cluster2
+}

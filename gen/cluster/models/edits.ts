@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '6d714633d7eb80b161b75cb93fe8a8beec14b1096d20ae484add13f014b2ee89',
+  hash: '4af943f0021f223583ec6ce1f7faa99b0a92e69dc0f8cd329354c36eaadc8a97',
   config: settings.fields,
   phases: [],
   state: rules.state,

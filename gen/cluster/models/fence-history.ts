@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'b5dccb0c6b62afae82118c7fedf878d703a59dd9902cf245815eeb64f71662e0',
+  hash: 'ffdd56bd198980b6a7610ecc5d7415da92c893f57a92638c8b21dca37b6015ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '26213711d4c6191a911f32e5bbb40ba97c363fda50a864f565350130c8da7167',
+  hash: '56958cc92a77133dd98a3b05a46e28f30b8514c49c41de7d7ece14821895e648',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '7912e4e566089e6e1c6f6953bb25fe0f8dde28a38b5f9c8091c805bd8ed20dfa',
+  hash: '80805bdafc4d09a9b363965887ed95c0236c80817c53ec1ef7cd9f8bfa878d4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

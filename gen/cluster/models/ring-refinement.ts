@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'f9af0ac7bf420e2fdee53a9b1f7f860acb9791d953c3089b1fbce8c7595c2120',
+  hash: 'd1396f9131627fa07e8645009748b86aa85d73b2cbfc6ac6800cccec2c049624',
   config: settings.fields,
   phases: [],
   state: rules.state,

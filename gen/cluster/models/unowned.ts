@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'ca133f8aefe9fb6c785cbc9d62a39ed87ee5e1be576c543c98d17edfb60c9b82',
+  hash: '1b2947d99f883c8e569b63301d1e73579cef6726950c7a9f9bff77a6cb2806fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

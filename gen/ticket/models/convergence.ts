@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'dfe4a2076d0c3a90d2e8428a11ef08802d3cbcf0035b2d1c8e2b18ae970d1c0b',
+  hash: '353f7072d9763239eef90bcb2c1867e8ec11cd051dcccbcb74ba2f4979d7fcc6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '766520cfee7d60cee14095d806e78d1d1423d71fb8032480fde13e35bc9cdb77',
+  hash: '639256ccda0a0d9b985281ada0e04d0ec654ed4ff8181b0df3219d7967f74ee8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,7 +16,8 @@ use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, promotingAfterProbes, readySteps,
   unabortable, withoutDoubtfulStarts
-use cluster/ticket-loss: afterOpposites, assumingActive, handsOver, mayRunWithoutTicket, urgentSteps, isVacated
+use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
+  isVacated
 use cluster/nodelist: RosterChanged
 use cluster/messages: CompareParameters, SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing,
   Planned, Execute, CancelRecurring, Drain, RemotesSettled, withTransientAttributes, shutdownBarrierId
@@ -152,7 +153,8 @@ part of Controller {
       cib.nodes[h] := withReloads(cib.nodes[h], reloadable[n])
     }
     aborted := false
-    let transition = runScheduler(if partial then assumingActive(cib) else cib)
+    let assumed = assumingPromoted(cib)
+    let transition = runScheduler(if partial then assumingActive(assumed) else assumed)
     let probing = promotingAfterProbes(canonicalSteps(transition))
     let all = afterOpposites(probing, cib)
     steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)

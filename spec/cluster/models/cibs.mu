@@ -116,3 +116,10 @@ fn unpromoted(given: Cluster): Cluster {
   cib.resources[0].meta := cib.resources[0].meta + set({ "target-role": value("unpromoted", None, None) })
   return given with { cib: cib }
 }
+
+/// `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
+fn promotionTicketed(given: Cluster): Cluster {
+  var cluster = promotable(given, false)
+  cluster.cib.constraints := [RscTicket(Ticket(ticket: "shop", resource: 0, role: 4, loss: "fence"))]
+  return cluster
+}

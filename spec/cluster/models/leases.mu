@@ -1,6 +1,6 @@
 /// Checks tickets within one site: the dependent resources stop when a lease expires or the ticket is revoked.
 
-use cluster/models/cibs: sized, ticketed, withStuck
+use cluster/models/cibs: promotionTicketed, sized, ticketed, unpromoted, withStuck
 use cluster/models/world: Controlled, Fail, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, Unplug, Kill
 use cluster/models/combined-faults: ClusterGuarantees
@@ -50,6 +50,23 @@ model LeaseDeadman of LeaseBesideStuck {
   }
 
   expect holds, distinct 268
+}
+
+/// An instance whose demotion has failed may still be promoted. If its ticket expires before the stop has ended, its node is fenced.
+model LeaseFailedDemotion of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: promotionTicketed(sized(1)) },
+    Trials { broken: { "demote" } },
+    Console { base: unpromoted(promotionTicketed(sized(1))) }
+  }
+  world {
+    gone after DaemonExited
+    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
+  }
+  always deadman: 1.up and 1.Trials.promoted and 1.replica.cluster.cib.tickets == {} implies 1.Controller.fencing != {}
+  sometimes fenced: 1.up and 1.Trials.promoted and 1.Controller.fencing != {}
+  expect holds, distinct 249
 }
 
 /// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.

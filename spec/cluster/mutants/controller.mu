@@ -14,7 +14,8 @@ use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
 use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow,
   PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
   ClusterOneFencer, PairFailingNotify
-use cluster/models/leases: LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck, GrantAfterReboot
+use cluster/models/leases: LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
+  GrantAfterReboot
 use cluster/models/configuration-changes: PairChanges, CleanupInFlight, ChangeInFlight, ChangeCorrects, ChangeDemotes,
   ClusterTornChange, ClusterLostDisk, PairStandby
 
@@ -299,4 +300,10 @@ mutant UnknownMeansStopped of Controller on LeaseUnprobed {
 mutant JoinsAcrossRings of ControllerWords on WordsInParts {
   change `on Regular { begun := {} }` to `on Regular { begun := begun }`
   caught by neverMixed
+}
+
+/// An instance whose demotion has failed counts as unpromoted, so the loss of its ticket fences no node.
+mutant TrustsFailedDemotion of Controller on LeaseFailedDemotion {
+  change `assumingPromoted(cib)` to `cib`
+  caught by deadman
 }
