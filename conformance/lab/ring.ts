@@ -201,7 +201,7 @@ export class Ring {
   }
 
   #logTails(): string[] {
-    const last = (log: string) => log.trimEnd().split('\n').slice(-6)
+    const last = (log: string) => log.trimEnd().split('\n').slice(-3)
     return [...this.members.values()].flatMap(one => last(one.log()).map(line => `node ${one.node} logged: ${line}`))
   }
 

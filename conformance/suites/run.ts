@@ -167,7 +167,7 @@ function recapOf(failed: readonly SuiteResult[]): string {
   const lines = failed.flatMap(({ suite, failures }) =>
     failures
       .slice(0, 3)
-      .flatMap(({ name, lines }) => [`${suite}: ${name}`, ...lines.slice(0, 6).map(one => `  ${one}`)]),
+      .flatMap(({ name, lines }) => [`${suite}: ${name}`, ...lines.slice(0, 20).map(one => `  ${one}`)]),
   )
   return `\nFailed:\n${lines.join('\n')}\n`
 }

@@ -189,7 +189,7 @@ async function playRing(plan: Plan) {
   const note = (scenario: string, lines: readonly string[]) => {
     played++
     const found = [...lines, ...ring.complaints(new Set(all))]
-    if (found.length > 0) failures.push({ name: name(scenario), lines: found.slice(0, 12) })
+    if (found.length > 0) failures.push({ name: name(scenario), lines: found.slice(0, 20) })
     if (process.env.MUSTER_VERBOSE)
       process.stderr.write(`${found.length > 0 ? 'DIFFERS' : 'ok     '} ${name(scenario)}\n`)
     return found.length === 0
