@@ -6,6 +6,8 @@ import type { AnyMachine } from '../src/core/machine.ts'
 export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Attributes: () => import('./cluster/attributes.ts').then(one => one.Attributes),
   Controller: () => import('./cluster/controller.ts').then(one => one.Controller),
+  NoNeedlessDisruption: () => import('./cluster/disruptions.ts').then(one => one.NoNeedlessDisruption),
+  DryRunHolds: () => import('./cluster/disruptions.ts').then(one => one.DryRunHolds),
   Executor: () => import('./cluster/executor.ts').then(one => one.Executor),
   FenceHistory: () => import('./cluster/fence-history.ts').then(one => one.FenceHistory),
   FenceScheduler: () => import('./cluster/fence-scheduler.ts').then(one => one.FenceScheduler),
@@ -14,6 +16,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Room: () => import('./cluster/models/abstract-ring.ts').then(one => one.Room),
   RoomPort: () => import('./cluster/models/abstract-ring.ts').then(one => one.RoomPort),
   AttributeCalls: () => import('./cluster/models/attributes.ts').then(one => one.AttributeCalls),
+  Forecaster: () => import('./cluster/models/dry-run.ts').then(one => one.Forecaster),
   Writer: () => import('./cluster/models/edits.ts').then(one => one.Writer),
   RecordedActivity: () => import('./cluster/models/evidence.ts').then(one => one.RecordedActivity),
   RecordedFencing: () => import('./cluster/models/evidence.ts').then(one => one.RecordedFencing),

@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'a63a7d422f32162a579ac5ce5b73289a49368b5ea815ab520eb0c50c59df2ebb',
+  hash: '8a7e0e19a0084d5e4b8b5f2d7a4754290576016843dd0e7b4b54640345044af0',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -375,7 +375,7 @@ const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const CompareParameters$ = maker<CompareParameters>('kind', 'place', 'instances')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
-const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster')
+const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place')
 const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
 const CancelJob$ = maker<Directive>('kind', 'job')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
@@ -2251,28 +2251,28 @@ function computeTransition(x: ControllerWork): void {
   if (h2 === null) {
     state.barred = x.wrote(129, setOf<string>(cib.resources.items.map(r2 => r2.name)))
     if (x.asked(130, size(state.remotes) !== 0)) {
-      x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster }))
+      x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place }))
     }
   } else {
     state.barred = x.wrote(131, barredOn(transition.work, h2))
-    x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster }))
+    x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place }))
   }
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:205)
+ * (spec/cluster/controller/transition.mu:207)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:206:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:208:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:208:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:210:59'))
         : false,
   )
   if (x.asked(132, hostOf(step) === null || unreachable)) {
@@ -2284,7 +2284,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:215:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:217:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(135, withBegun(state.index, id, step.deed))
@@ -2308,7 +2308,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:228:13'), {
+              alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:230:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -2374,8 +2374,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:261:52')),
-                'spec/cluster/controller/transition.mu:261:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:263:52')),
+                'spec/cluster/controller/transition.mu:263:9',
               ),
             }),
           }),
@@ -2398,7 +2398,7 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:274)
+ * (spec/cluster/controller/transition.mu:276)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -2528,28 +2528,28 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   )
 }
 
-/** spec/cluster/controller/transition.mu:188 */
+/** spec/cluster/controller/transition.mu:190 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:190:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:192:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:193:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:195:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller/transition.mu:199) */
+/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller/transition.mu:201) */
 function withPendingStep({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
     ? withMigrationRoute(
         withPendingOperation(before2, job),
         job,
-        valueAt(state.routes, id, 'spec/cluster/controller/transition.mu:200:85'),
+        valueAt(state.routes, id, 'spec/cluster/controller/transition.mu:202:85'),
         state.replica.cluster.cib,
       )
     : withPendingOperation(before2, job)
@@ -2704,35 +2704,35 @@ const sites: readonly Site[] = [
   /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 175, column: 44, text: 'partial := true', field: 'partial' },
   /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
   /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 12, text: 'remotes != {}' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 211, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 213, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 12, text: 'h in remotes' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 12, text: 'id in routes' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 231, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 9, text: 'own := withPendingStep(own, id, job)', field: 'own' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 239, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 74, text: 'partial := true', field: 'partial' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 12, text: 'Some(h) == place()' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 12, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 256, column: 29, text: 'exposed' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 43, text: 'Some(h) == place()' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 263, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 9, text: 'released := true', field: 'released' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
-  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 278, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 9, text: 'partial := true', field: 'partial' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 215, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 12, text: 'h in remotes' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 12, text: 'id in routes' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 233, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 9, text: 'own := withPendingStep(own, id, job)', field: 'own' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 74, text: 'partial := true', field: 'partial' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 12, text: 'Some(h) == place()' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 255, column: 12, text: 'Some(h) == place()' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 258, column: 29, text: 'exposed' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 43, text: 'Some(h) == place()' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 265, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 9, text: 'released := true', field: 'released' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 277, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
+  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 280, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 9, text: 'partial := true', field: 'partial' },
   /* 160 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 161 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
@@ -2952,7 +2952,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '332ecc0892975c5026ee9485f14feb7793b7091504d1f18f97f010f760a0d694',
+  hash: 'efa6df7ed5f9d05d7402d08c01c3de0a1bbfc99ed34901fdad6c18f40a7d494e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

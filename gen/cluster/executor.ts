@@ -435,7 +435,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '639e57a668b64deb5b4c867821cb154975081befb4075ed9915ba5d78f56ce43',
+  hash: 'ad5ebe6991c9dcceb0c31f295ac71336a2e8ad81f1b0008f10e6e0efedf57e31',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'f68ffb3e85c4205e72934dd4a1d1ca62ba639a871b6decaf6d8123857bc17aa5',
+  hash: 'd08c7fc08fbe62d017092a4e1c569d0703da49dccea53e08f25a0d49253b643e',
   config: settings.fields,
   phases: [],
   state: rules.state,

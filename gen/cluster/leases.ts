@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'fcc980d00ec893678062a44791a5b4f2926d2f533da385c9300feb8a499d2816',
+  hash: 'e720efb02ac08f14c1664f0839f5ff72b4db98ee049217ce13cf9c11dd9d480a',
   config: settings.fields,
   phases: [],
   state: rules.state,

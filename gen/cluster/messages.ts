@@ -356,7 +356,7 @@ export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boo
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
- * was computed from, since the configuration may change again in the same step.
+ * was computed from, at sequence number `place`, since the configuration may change again in the same step.
  * (spec/cluster/messages.mu:239)
  */
 export type Planned = Rec & {
@@ -364,6 +364,7 @@ export type Planned = Rec & {
   readonly transition: Transition
   readonly host: number
   readonly cluster: Cluster
+  readonly place: Place
 }
 
 /**
@@ -886,6 +887,7 @@ export const PlannedShape: RecordShape = {
     { name: 'transition', shape: TransitionShape },
     { name: 'host', shape: { kind: 'int' } },
     { name: 'cluster', shape: ClusterShape },
+    { name: 'place', shape: PlaceShape },
   ],
 }
 

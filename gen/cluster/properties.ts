@@ -138,7 +138,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:181)
+ * (spec/cluster/properties.mu:185)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -146,7 +146,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:182 */
+/** spec/cluster/properties.mu:186 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -389,7 +389,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: 'f62ae6acc82c6f17d6c33316ba02b1f8da9e70cad2392a485f53da761ee742c5',
+  hash: 'a10b460ee7f2ac4d1a5f4582a61ee81a081e0b11cc2287bb6714c0bf8df02f24',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -544,7 +544,7 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '2ddc9c97020a765d12b1ef48608ff2237d794611d158d4131f641943ed8bfe04',
+  hash: '2581b207b2d8f36d708b34461a3cb39734f61ec1feab94bd753c0efee27c612d',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -706,7 +706,7 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '26c016d23c26c3d49714edca3672037075d9261d590bf5c8dc8d1b065d679447',
+  hash: 'df32c59fe3dbba49a35029345bce0363a746d882b0255d7600dcd5e4106e117a',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -871,7 +871,7 @@ export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: '70409e37fc83bae11c5fbeb4d03a3c01f3a3bc83f6b5c2972d0b152d1507f9bd',
+  hash: '7fbecb5ea95edd311ec166cdeda89ced3616004f19602ed2933f5bde11a1e2c5',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -932,7 +932,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:188 */
+/** spec/cluster/properties.mu:192 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -941,13 +941,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:191 */
+/** spec/cluster/properties.mu:195 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:192 */
+/** spec/cluster/properties.mu:196 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -960,9 +960,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 189, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 191, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 192, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 193, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 195, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 196, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -978,12 +978,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:184 */
+/** spec/cluster/properties.mu:188 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: 'c9e16ee8eb3a1e373d885ad526b49be939c7d2b3cb618b1daac851f627e013f6',
+  hash: 'bd89d1645c3f6f66eeac01c3694a1eab423e4ee842178fb167d3ec64cb3f4c85',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

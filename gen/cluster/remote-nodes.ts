@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '18d264a406cd5fd98e3308ddad07bfd1e6e4428a83edfa9964288be512ab7633',
+  hash: '777663a7065d8eb2112a06610eb4d51f0f808f101dd5cddfbffec935b7d3f5c5',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

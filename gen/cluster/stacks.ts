@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'e0f07c296239345895892bb4fad85b4e187ce10ec74648004d8035a13b8860fa',
+  hash: '96208298c74a630cb1c408f3fea473fde6206fbc455d2517ae3556fcebb0e54c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -235,8 +235,8 @@ signal FencingOrdered(node: Node, request: Request, origin: Node)
 /// To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
 signal Departing(vacant: bool)
 /// To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
-/// was computed from, since the configuration may change again in the same step.
-signal Planned(transition: Transition, host: int, cluster: Cluster)
+/// was computed from, at sequence number `place`, since the configuration may change again in the same step.
+signal Planned(transition: Transition, host: int, cluster: Cluster, place: SequenceNumber)
 /// To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
 signal Execute(job: Job, action: int)
 signal CancelRecurring(job: Job)

@@ -175,7 +175,11 @@ signal Quiescent(runnable: map<Role, int>, idle: bool)
 fn recovered(active: Activity, runnable: map<Role, int>, idle: bool): bool =
   idle and forall role, count in runnable: size(placesOf(active, role)) == count
 
-// ---------------------------------------------------------------- 5. No promotion on an outdated score
+// ---------------------------------------------------------------- 5. Nothing healthy is disturbed
+
+// `cluster/disruptions` states this guarantee with its own assumptions, because its monitor runs the scheduler.
+
+// ---------------------------------------------------------------- 6. No promotion on an outdated score
 
 /// An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
 signal ScoreRequested(resource: text, machine: Node)

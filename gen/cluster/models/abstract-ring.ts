@@ -39,6 +39,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { type ContactLost, ContactLostShape } from '../../cluster/disruptions.ts'
 import { type Device, type Level, type Topology, TopologyShape } from '../../cluster/fence-levels.ts'
 import {
   type Shoot,
@@ -78,65 +79,65 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/abstract-ring.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-/** spec/cluster/models/abstract-ring.mu:13 */
+/** spec/cluster/models/abstract-ring.mu:14 */
 export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:15 */
+/** spec/cluster/models/abstract-ring.mu:16 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly word: CibWord }
 
-/** spec/cluster/models/abstract-ring.mu:16 */
+/** spec/cluster/models/abstract-ring.mu:17 */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said> }
 
-/** spec/cluster/models/abstract-ring.mu:17 */
+/** spec/cluster/models/abstract-ring.mu:18 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/abstract-ring.mu:18 */
+/** spec/cluster/models/abstract-ring.mu:19 */
 export type Here = Rec & { readonly kind: 'Here' }
 
 /**
  * `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
- * (spec/cluster/models/abstract-ring.mu:20)
+ * (spec/cluster/models/abstract-ring.mu:21)
  */
 export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
 
-/** spec/cluster/models/abstract-ring.mu:21 */
+/** spec/cluster/models/abstract-ring.mu:22 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:22 */
+/** spec/cluster/models/abstract-ring.mu:23 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:23 */
+/** spec/cluster/models/abstract-ring.mu:24 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/cluster/models/abstract-ring.mu:25 */
+/** spec/cluster/models/abstract-ring.mu:26 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:26 */
+/** spec/cluster/models/abstract-ring.mu:27 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:28) */
+/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:29) */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
  * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Mend`: the
  * network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:32)
+ * (spec/cluster/models/abstract-ring.mu:33)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:33 */
+/** spec/cluster/models/abstract-ring.mu:34 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:34 */
+/** spec/cluster/models/abstract-ring.mu:35 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/cluster/models/abstract-ring.mu:35 */
+/** spec/cluster/models/abstract-ring.mu:36 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:36 */
+/** spec/cluster/models/abstract-ring.mu:37 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:38) */
+/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:39) */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
 export const SaidShape: RecordShape = {
@@ -240,6 +241,7 @@ const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
 const Welcome$ = maker<Welcome>('kind', 'boots')
+const ContactLost$ = maker<ContactLost>('kind', 'machines')
 const KillDaemon$ = maker<KillDaemon>('kind')
 const Said$ = maker<Said>('word', 'from')
 const Ordered$ = maker<Ordered>('kind', 'words')
@@ -247,6 +249,7 @@ const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const Switched$ = maker<Switched>('kind', 'node')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Formed$ = maker<Formed>('kind', 'ring', 'members')
+const switches$ = maker<Switches>('kind', 'node')
 const tells$ = maker<Tells>('kind', 'node')
 const Here$ = maker<Here>('kind')
 const Booted$ = maker<Booted>('kind', 'boots')
@@ -292,7 +295,7 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:41)
+ * (spec/cluster/models/abstract-ring.mu:42)
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
@@ -375,12 +378,12 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:72 */
+/** spec/cluster/models/abstract-ring.mu:73 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(14, has(state.off, peer))) {
     state.off = x.wrote(15, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '75:22')))
+    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '76:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
@@ -391,7 +394,7 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:85 */
+/** spec/cluster/models/abstract-ring.mu:86 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(19, without(state.dying, setOf<NodeId>([peer])))
@@ -404,18 +407,18 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:91 */
+/** spec/cluster/models/abstract-ring.mu:92 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:92 */
+/** spec/cluster/models/abstract-ring.mu:93 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(23, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:93 */
+/** spec/cluster/models/abstract-ring.mu:94 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
@@ -423,14 +426,14 @@ function onMend(x: RoomWork): void {
     24,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '94:38'), valueAt(state.rings, b, '94:50'))
+        b => !same(valueAt(state.rings, a, '95:38'), valueAt(state.rings, b, '95:50'))
       )
     ),
   )) return x.refuse(24)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:97 */
+/** spec/cluster/models/abstract-ring.mu:98 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -438,27 +441,29 @@ function onKillAll(x: RoomWork): void {
     25,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '98:38'), valueAt(state.rings, b, '98:50'))
+        b => same(valueAt(state.rings, a, '99:38'), valueAt(state.rings, b, '99:50'))
       )
     ),
   )) return x.refuse(25)
+  x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
   state.dying = x.wrote(26, keysOf(state.rings))
   state.rings = x.wrote(27, emptyMap<NodeId, Ring>())
   state.rounds = x.wrote(28, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:104 */
+/** spec/cluster/models/abstract-ring.mu:106 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:105 */
+/** spec/cluster/models/abstract-ring.mu:107 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
+  x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:145 */
+/** spec/cluster/models/abstract-ring.mu:151 */
 function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
   const { state } = x
   // too late: the next ring synchronises again
@@ -467,12 +472,12 @@ function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
   state.rounds = x.wrote(30, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
   for (let turn = 0; x.asked(31, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '150:5')
+    round(turn, 100, '156:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '152:45'), 0, '152:45'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '158:45'), 0, '158:45'), from: n })),
       ),
     )
     state.rounds = x.wrote(
@@ -480,8 +485,8 @@ function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '153:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '153:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '159:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '159:46'), 1)] as const
           ),
         ),
       ),
@@ -497,7 +502,7 @@ function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:107 */
+/** spec/cluster/models/abstract-ring.mu:112 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -517,25 +522,26 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:119 */
+/** spec/cluster/models/abstract-ring.mu:124 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '122:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '127:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:126 */
+/** spec/cluster/models/abstract-ring.mu:131 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
   if (!x.asked(7, has(keysOf(state.rings), alone) && size(peersOf(x, alone)) > 1)) return
+  x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, alone) }))
   withoutOfRoom(x, alone)
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:131 */
+/** spec/cluster/models/abstract-ring.mu:137 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -546,27 +552,27 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:137 */
+/** spec/cluster/models/abstract-ring.mu:143 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(11, int(state.highest + 1, '138:16'))
-  const ring = Ring$({ rep: min(view, '139:26'), seq: state.highest })
+  state.highest = x.wrote(11, int(state.highest + 1, '144:16'))
+  const ring = Ring$({ rep: min(view, '145:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(12, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.rounds = x.wrote(13, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:70 */
+/** spec/cluster/models/abstract-ring.mu:71 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '70:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '71:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:164 */
+/** spec/cluster/models/abstract-ring.mu:170 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '165:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '171:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -584,42 +590,42 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 109, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 110, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 113, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 114, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 115, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 120, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 123, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 127, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 133, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 134, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'if', file, line: 135, column: 8, text: 'others != {}' },
-  /* 11 */ { kind: 'assign', file, line: 138, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 141, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 13 */ { kind: 'assign', file, line: 142, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 14 */ { kind: 'if', file, line: 73, column: 8, text: 'peer in off' },
-  /* 15 */ { kind: 'assign', file, line: 74, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 16 */ { kind: 'assign', file, line: 75, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 17 */ { kind: 'if', file, line: 79, column: 8, text: 'peer in config.outside' },
-  /* 18 */ { kind: 'assign', file, line: 80, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 19 */ { kind: 'assign', file, line: 86, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 20 */ { kind: 'assign', file, line: 87, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 21 */ { kind: 'if', file, line: 88, column: 8, text: 'peer in keys(switched)' },
-  /* 22 */ { kind: 'if', file, line: 89, column: 8, text: 'peer in keys(rings)' },
-  /* 23 */ { kind: 'assign', file, line: 92, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 24 */ { kind: 'when', file, line: 94, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 25 */ { kind: 'when', file, line: 98, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 26 */ { kind: 'assign', file, line: 100, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 27 */ { kind: 'assign', file, line: 101, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 28 */ { kind: 'assign', file, line: 102, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 29 */ { kind: 'when', file, line: 146, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
-  /* 30 */ { kind: 'assign', file, line: 148, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 31 */ { kind: 'while', file, line: 150, column: 11, text: 'due(view) != {}' },
-  /* 32 */ { kind: 'assign', file, line: 153, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 33 */ { kind: 'when', file, line: 155, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 34 */ { kind: 'if', file, line: 156, column: 8, text: 'peer in torn' },
-  /* 35 */ { kind: 'assign', file, line: 157, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 0 */ { kind: 'assign', file, line: 114, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 115, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 118, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 119, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 120, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 125, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 128, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 132, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 139, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 140, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'if', file, line: 141, column: 8, text: 'others != {}' },
+  /* 11 */ { kind: 'assign', file, line: 144, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 147, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 13 */ { kind: 'assign', file, line: 148, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 14 */ { kind: 'if', file, line: 74, column: 8, text: 'peer in off' },
+  /* 15 */ { kind: 'assign', file, line: 75, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 16 */ { kind: 'assign', file, line: 76, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 17 */ { kind: 'if', file, line: 80, column: 8, text: 'peer in config.outside' },
+  /* 18 */ { kind: 'assign', file, line: 81, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 19 */ { kind: 'assign', file, line: 87, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 20 */ { kind: 'assign', file, line: 88, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 21 */ { kind: 'if', file, line: 89, column: 8, text: 'peer in keys(switched)' },
+  /* 22 */ { kind: 'if', file, line: 90, column: 8, text: 'peer in keys(rings)' },
+  /* 23 */ { kind: 'assign', file, line: 93, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 24 */ { kind: 'when', file, line: 95, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 25 */ { kind: 'when', file, line: 99, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 26 */ { kind: 'assign', file, line: 102, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 27 */ { kind: 'assign', file, line: 103, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 28 */ { kind: 'assign', file, line: 104, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 29 */ { kind: 'when', file, line: 152, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
+  /* 30 */ { kind: 'assign', file, line: 154, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 31 */ { kind: 'while', file, line: 156, column: 11, text: 'due(view) != {}' },
+  /* 32 */ { kind: 'assign', file, line: 159, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 33 */ { kind: 'when', file, line: 161, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 34 */ { kind: 'if', file, line: 162, column: 8, text: 'peer in torn' },
+  /* 35 */ { kind: 'assign', file, line: 163, column: 7, text: 'torn := {}', field: 'torn' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -649,17 +655,17 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:49)
+ * (spec/cluster/models/abstract-ring.mu:50)
  */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Mend | KillAll | Unplug,
-  emits: PoweredOff | PoweredOn,
+  emits: PoweredOff | ContactLost | PoweredOn,
   messages: Here | Switch | Carry | KillDaemon | Switched | Formed | Welcome | Ordered,
 }> = {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '38604b29434e30ab81ff287310b9ca91c3ff27d69fa6420656a833448eb5b26a',
+  hash: 'fde439faba09ccf5c4da8cacdc4e0789644930f8f61c384a0dfceb223298250c',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -667,7 +673,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   receives: [HereShape, SwitchShape, CarryShape],
   hears: [GoneShape, PartShape, TearShape, MendShape, KillAllShape, UnplugShape],
   sends: [KillDaemonShape, SwitchedShape, FormedShape, WelcomeShape, OrderedShape],
-  emits: [PoweredOffShape, PoweredOnShape],
+  emits: [PoweredOffShape, ContactLostShape, PoweredOnShape],
   sites: sitesOfRoom,
   rules: rulesOfRoom,
   configure: (self, given) => configure(settingsOfRoom, self, given),
@@ -683,6 +689,8 @@ export interface RoomPortConfig {
   readonly all: number
   /** The fence device reports its success after a delay. */
   readonly slow: boolean
+  /** The fence device acts after a delay. */
+  readonly lagging: boolean
   /** Nodes from which `spare` works, and `switch` does not. */
   readonly unwired: SortedSet<NodeId>
   readonly topology: Topology
@@ -698,6 +706,9 @@ export interface RoomPortState {
 type RoomPortGiven = Given<RoomPortConfig>
 type RoomPortReading = Reading<RoomPortConfig, RoomPortState>
 type RoomPortWork = Work<RoomPortConfig, RoomPortState>
+
+type Switches = Rec & { readonly kind: 'switches'; readonly node: NodeId }
+const switches = (node: NodeId): Switches => switches$({ kind: 'switches', node })
 
 type Tells = Rec & { readonly kind: 'tells'; readonly node: NodeId }
 const tells = (node: NodeId): Tells => tells$({ kind: 'tells', node })
@@ -732,6 +743,7 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
     .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
     .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('switches', () => (x, { body }) => onSwitches(x, body as Switches))
     .with('Switched', () => (x, { body }) => onSwitched(x, body as Switched))
     .with('tells', () => (x, { body }) => onTells(x, body as Tells))
     .with('KillDaemon', () => x => onKillDaemon(x))
@@ -740,26 +752,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:190 */
+/** spec/cluster/models/abstract-ring.mu:199 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:191 */
+/** spec/cluster/models/abstract-ring.mu:200 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:195 */
+/** spec/cluster/models/abstract-ring.mu:204 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:196 */
+/** spec/cluster/models/abstract-ring.mu:205 */
 function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   const { state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // the input is for an earlier incarnation
@@ -768,7 +780,7 @@ function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:200 */
+/** spec/cluster/models/abstract-ring.mu:209 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
@@ -785,22 +797,26 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '212:17') - 1, '212:17'),
+    expected: int(int(2 * config.quorum, '221:17') - 1, '221:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:217 */
+/** spec/cluster/models/abstract-ring.mu:226 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:218 */
+/** spec/cluster/models/abstract-ring.mu:227 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(7, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
-    x.send(Switch$({ kind: 'Switch', node }), config.room)
+    if (x.asked(8, config.lagging)) {
+      x.arm(switches(node), 1000)
+    } else {
+      x.send(Switch$({ kind: 'Switch', node }), config.room)
+    }
   } else {
     x.emit(Shot$({
       kind: 'Shot',
@@ -811,38 +827,48 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:229 */
+/** spec/cluster/models/abstract-ring.mu:238 */
+function onSwitches(x: RoomPortWork, { node }: Switches): void {
+  const { config } = x
+  x.send(Switch$({ kind: 'Switch', node }), config.room)
+}
+
+/** spec/cluster/models/abstract-ring.mu:239 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
-  if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
-  if (x.asked(9, config.slow)) {
+  if (!x.asked(9, state.welcomed)) return x.refuse(9) // the input is for an earlier incarnation
+  if (x.asked(10, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
     x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:237 */
+/** spec/cluster/models/abstract-ring.mu:247 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:239 */
+/** spec/cluster/models/abstract-ring.mu:249 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:240 */
+/** spec/cluster/models/abstract-ring.mu:250 */
 function onKill(x: RoomPortWork): void {
+  const { self, state } = x
+  if (x.asked(11, state.welcomed)) {
+    x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([self]) }))
+  }
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:241 */
+/** spec/cluster/models/abstract-ring.mu:254 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:242 */
+/** spec/cluster/models/abstract-ring.mu:255 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -855,12 +881,14 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     { name: 'quorum', shape: { kind: 'int' }, optional: false },
     { name: 'all', shape: { kind: 'int' }, optional: true },
     { name: 'slow', shape: { kind: 'bool' }, optional: true },
+    { name: 'lagging', shape: { kind: 'bool' }, optional: true },
     { name: 'unwired', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
     { name: 'topology', shape: TopologyShape, optional: true },
   ],
   defaults: {
     all: () => 0,
     slow: () => false,
+    lagging: () => false,
     unwired: () => emptySet<NodeId>(),
     topology: () => Topology$({ levels: List.of<Level>(), devices }),
   },
@@ -868,16 +896,18 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 243, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 192, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 197, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 3 */ { kind: 'when', file, line: 201, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 202, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 205, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 6 */ { kind: 'if', file, line: 206, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'if', file, line: 219, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 8 */ { kind: 'when', file, line: 230, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 9 */ { kind: 'if', file, line: 231, column: 8, text: 'config.slow' },
+  /* 0 */ { kind: 'when', file, line: 256, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 201, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 206, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 3 */ { kind: 'when', file, line: 210, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 214, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 6 */ { kind: 'if', file, line: 215, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'if', file, line: 228, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 8 */ { kind: 'if', file, line: 229, column: 10, text: 'config.lagging' },
+  /* 9 */ { kind: 'when', file, line: 240, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 10 */ { kind: 'if', file, line: 241, column: 8, text: 'config.slow' },
+  /* 11 */ { kind: 'if', file, line: 251, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -891,20 +921,32 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:171) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:177) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
-  emits: Dark | Booted | Announced | Regular | QuorumsIntersect | QuorumChanged | SyncDone | Surveyed | Shot,
+  emits: Dark
+    | Booted
+    | Announced
+    | Regular
+    | QuorumsIntersect
+    | QuorumChanged
+    | SyncDone
+    | Surveyed
+    | Shot
+    | ContactLost,
   messages: Welcome | Ordered | Formed | Switched | KillDaemon | Here | Carry | Switch,
 }> = {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: 'c95f6547701e1f5b9748319be6922282bac458134223296af7a643f256d39c38',
+  hash: 'f598347e68a36193c34a49addd8fe3833ce21cca72b3165eee84e832ad335724',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
-  timers: [{ kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
+  timers: [
+    { kind: 'record', name: 'switches', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
+    { kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
+  ],
   receives: [WelcomeShape, OrderedShape, FormedShape, SwitchedShape, KillDaemonShape],
   hears: [AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
   sends: [HereShape, CarryShape, SwitchShape],
@@ -918,6 +960,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     SyncDoneShape,
     SurveyedShape,
     ShotShape,
+    ContactLostShape,
   ],
   sites: sitesOfRoomPort,
   rules: rulesOfRoomPort,

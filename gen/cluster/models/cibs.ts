@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/cluster/models/cibs.mu. Do not edit.
 
 import type { NodeId } from '../../../src/core/machine.ts'
-import { alter, append, concat, emptyMap, keepPairs, take } from '../../../src/core/ops.ts'
+import { alter, append, concat, emptyMap, indices, keepPairs, take } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker, mapOf } from '../../../src/core/value.ts'
 import type { Cluster } from '../../cluster/messages.ts'
@@ -11,6 +11,7 @@ import type {
   Failures,
   NodeEntry,
   Operation,
+  Order,
   Promotion,
   ResourceEntry,
   Ticket,
@@ -55,6 +56,8 @@ const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
+const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
+const Ordered$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
@@ -190,18 +193,88 @@ export function ticketed(given2: Cluster, loss: string): Cluster {
   })
 }
 
-/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:87) */
+/** `web` has a recurring monitor. (spec/cluster/models/cibs.mu:87) */
+export function monitored(given2: Cluster): Cluster {
+  return alter(given2, { cib: alter(given2.cib, { resources: cluster(true, List.of<number>(1000)).cib.resources }) })
+}
+
+/** Sets a meta-attribute of `web`. (spec/cluster/models/cibs.mu:91) */
+export function withResourceOption(given2: Cluster, name2: string, setting: Value): Cluster {
+  let given3: Cluster = given2
+  for (const r2 of indices(given3.cib.resources).items.filter(
+    r => itemAt(given3.cib.resources, r, '95:11').name === 'web'
+  )) {
+    given3 = alter(given3, {
+      cib: alter(given3.cib, {
+        resources: replaceAt(
+          given3.cib.resources,
+          r2,
+          alter(itemAt(given3.cib.resources, r2, '96:7'), {
+            meta: concat(set(mapOf<string, Value>([[name2, setting]])), itemAt(given3.cib.resources, r2, '96:63').meta),
+          }),
+          '96:7',
+        ),
+      }),
+    })
+  }
+  return given3
+}
+
+/** spec/cluster/models/cibs.mu:98 */
+export function unmanaged(given2: Cluster): Cluster {
+  return withResourceOption(given2, 'is-managed', value('false', false, null))
+}
+
+/**
+ * `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`).
+ * (spec/cluster/models/cibs.mu:100)
+ */
+export function redefined(given2: Cluster, label: string): Cluster {
+  return withResourceOption(given2, 'definition', value(label, null, null))
+}
+
+/**
+ * Adds the resource `address`, which starts after the promotion of the clone.
+ * (spec/cluster/models/cibs.mu:103)
+ */
+export function withAddress(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      resources: append(
+        given3.cib.resources,
+        alter(itemAt(cluster(true, List.of<number>()).cib.resources, 0, '104:54'), { name: 'address' }),
+      ),
+    }),
+  })
+  const order = Order$({
+    name: 'order',
+    first: 0,
+    firstTask: 'promote',
+    next: 2,
+    nextTask: 'start',
+    strength: 'Mandatory',
+    symmetrical: null,
+    requireAll: true,
+  })
+  given3 = alter(given3, {
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(Ordered$({ kind: 'Ordered', _1: order })) }),
+  })
+  return given3
+}
+
+/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:119) */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
-      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '89:66'), { name: 'stuck' })),
+      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '121:66'), { name: 'stuck' })),
     }),
   })
 }
 
-/** spec/cluster/models/cibs.mu:92 */
+/** spec/cluster/models/cibs.mu:124 */
 export function withDisabled(given2: Cluster, device: string): Cluster {
-  const entry = alter(itemAt(given2.cib.resources, 0, '93:15'), {
+  const entry = alter(itemAt(given2.cib.resources, 0, '125:15'), {
     name: device,
     class: 'stonith',
     meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
@@ -209,7 +282,7 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
 }
 
-/** spec/cluster/models/cibs.mu:101 */
+/** spec/cluster/models/cibs.mu:133 */
 export function inMaintenance(given2: Cluster, host: number): Cluster {
   let changed: Cluster = given2
   changed = alter(changed, {
@@ -217,20 +290,20 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
       nodes: replaceAt(
         changed.cib.nodes,
         host,
-        alter(itemAt(changed.cib.nodes, host, '103:3'), {
+        alter(itemAt(changed.cib.nodes, host, '135:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, host, '104:63').permanent,
+            itemAt(given2.cib.nodes, host, '136:63').permanent,
           ),
         }),
-        '103:3',
+        '135:3',
       ),
     }),
   })
   return changed
 }
 
-/** spec/cluster/models/cibs.mu:108 */
+/** spec/cluster/models/cibs.mu:140 */
 export function frozen(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -242,20 +315,20 @@ export function frozen(given2: Cluster): Cluster {
   })
 }
 
-/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:114) */
+/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:146) */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {
     resources: replaceAt(
       cib.resources,
       0,
-      alter(itemAt(cib.resources, 0, '116:3'), {
+      alter(itemAt(cib.resources, 0, '148:3'), {
         meta: concat(
-          itemAt(cib.resources, 0, '116:28').meta,
+          itemAt(cib.resources, 0, '148:28').meta,
           set(mapOf<string, Value>([['target-role', value('unpromoted', null, null)]])),
         ),
       }),
-      '116:3',
+      '148:3',
     ),
   })
   return alter(given2, { cib })
@@ -263,7 +336,7 @@ export function unpromoted(given2: Cluster): Cluster {
 
 /**
  * `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
- * (spec/cluster/models/cibs.mu:121)
+ * (spec/cluster/models/cibs.mu:153)
  */
 export function promotionTicketed(given2: Cluster): Cluster {
   let cluster2: Cluster = promotable(given2, false)

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '4af943f0021f223583ec6ce1f7faa99b0a92e69dc0f8cd329354c36eaadc8a97',
+  hash: '069685e64491f063c51839283c459589e93eb0d68f34e8b112460cd58b6c169c',
   config: settings.fields,
   phases: [],
   state: rules.state,

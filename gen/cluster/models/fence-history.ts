@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ffdd56bd198980b6a7610ecc5d7415da92c893f57a92638c8b21dca37b6015ec',
+  hash: 'a4101cc9f6a2229d7427cc4070678fbf29cf4827cd39033cb1bdc1e02e6abdae',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '56958cc92a77133dd98a3b05a46e28f30b8514c49c41de7d7ece14821895e648',
+  hash: 'e6ed19b61ce684b6bc3234dddba4a54af59bdec5cbc5cdc16a61b14da9a1ffeb',
   config: settings.fields,
   phases: [],
   state: rules.state,

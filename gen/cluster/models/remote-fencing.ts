@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '80805bdafc4d09a9b363965887ed95c0236c80817c53ec1ef7cd9f8bfa878d4f',
+  hash: '2d8341caa7900294adae8284f8e3df0e70b040ad6ed80455156ad70fbbbe740a',
   config: settings.fields,
   phases: [],
   state: rules.state,

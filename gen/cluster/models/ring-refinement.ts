@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'd1396f9131627fa07e8645009748b86aa85d73b2cbfc6ac6800cccec2c049624',
+  hash: '3dcc6f515acecd02331cddddec678dd46256d069359b4ccf97d40f4926cd3332',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '1b2947d99f883c8e569b63301d1e73579cef6726950c7a9f9bff77a6cb2806fd',
+  hash: '6cdc3ef158f08778afa9646c0ef84639102b0de33fea7378fc4d0067c01014bb',
   config: settings.fields,
   phases: [],
   state: rules.state,

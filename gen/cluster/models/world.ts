@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, among, append, emptySet, has, size, union, without } from '../../../src/core/ops.ts'
+import { alter, among, append, emptySet, first, has, size, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -18,6 +18,12 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Condition,
+  type ConditionChanged,
+  ConditionChangedShape,
+  type TrueRole,
+} from '../../cluster/disruptions.ts'
 import {
   type Answer,
   AnswerShape,
@@ -34,14 +40,16 @@ import {
   type Order,
   type ParametersCompared,
   ParametersComparedShape,
+  type Planned,
+  PlannedShape,
   type Reconfigured,
   ReconfiguredShape,
   type Run,
   RunShape,
 } from '../../cluster/messages.ts'
 import { type Booted, BootedShape, type Kill, KillShape } from '../../cluster/models/abstract-ring.ts'
-import { cluster, withOption } from '../../cluster/models/cibs.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { cluster, redefined, unmanaged, withOption } from '../../cluster/models/cibs.ts'
+import { type Ending, type Instance, type Job, JobShape } from '../../cluster/outcomes.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -59,6 +67,7 @@ import {
   type Stored,
   StoredShape,
 } from '../../cluster/replication.ts'
+import { emptyContext, merged, textValue } from '../../policy/values.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
@@ -71,27 +80,34 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
- * dies. `Fail`: the next operation fails. `Break`: the operation in flight fails now.
- * (spec/cluster/models/world.mu:20)
+ * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
+ * the operation in flight fails now. (spec/cluster/models/world.mu:23)
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:21 */
+/** spec/cluster/models/world.mu:24 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:22 */
+/** spec/cluster/models/world.mu:25 */
+export type Recover = Rec & { readonly kind: 'Recover' }
+
+/** spec/cluster/models/world.mu:26 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:23 */
+/** spec/cluster/models/world.mu:27 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
- * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Lenient` turns
- * `start-failure-is-fatal` off. (spec/cluster/models/world.mu:27)
+ * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
+ * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off.
+ * (spec/cluster/models/world.mu:31)
  */
 export type Wish =
   | 'Replace'
   | 'Redefine'
+  | 'RedefineInMaintenance'
+  | 'Restore'
+  | 'Unmanage'
   | 'Lenient'
   | 'Maintain'
   | 'Resume'
@@ -102,10 +118,10 @@ export type Wish =
   | 'Lease'
   | 'Revoke'
 
-/** spec/cluster/models/world.mu:39 */
+/** spec/cluster/models/world.mu:46 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:171) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:247) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -117,6 +133,8 @@ export const LoseDiskShape: RecordShape = {
 
 export const DieShape: RecordShape = { kind: 'record', name: 'Die', tag: true, fields: [] }
 
+export const RecoverShape: RecordShape = { kind: 'record', name: 'Recover', tag: true, fields: [] }
+
 export const FailShape: RecordShape = { kind: 'record', name: 'Fail', tag: true, fields: [] }
 
 export const BreakShape: RecordShape = { kind: 'record', name: 'Break', tag: true, fields: [] }
@@ -127,6 +145,9 @@ export const WishShape: EnumShape = {
   cases: [
     { name: 'Replace', fields: [] },
     { name: 'Redefine', fields: [] },
+    { name: 'RedefineInMaintenance', fields: [] },
+    { name: 'Restore', fields: [] },
+    { name: 'Unmanage', fields: [] },
     { name: 'Lenient', fields: [] },
     { name: 'Maintain', fields: [] },
     { name: 'Resume', fields: [] },
@@ -171,6 +192,9 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const Twice$ = maker<Twice>('kind')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'place', 'reloadable')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
+const Condition$ = maker<Condition>('role', 'hasFailed', 'definition')
+const Instance$ = maker<Instance>('name', 'number')
+const ConditionChanged$ = maker<ConditionChanged>('kind', 'machine', 'instance', 'condition')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
 const Configure$ = maker<Order>('kind', 'cluster', 'changed')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
@@ -196,6 +220,18 @@ export const probe: Job = Job$({
   expected: 7,
   notifies: null,
 })
+
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:242) */
+export function labelIn(given2: Cluster): string {
+  return first(
+    new List<string>(
+      given2.cib.resources.items.filter(r => r.name === 'web').map(
+        r => textValue(merged(r.meta, emptyContext), 'definition', '')
+      ),
+    ),
+  ) ??
+    ''
+}
 
 export interface FragileDiskConfig {}
 
@@ -236,20 +272,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:47 */
+/** spec/cluster/models/world.mu:54 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/cluster/models/world.mu:48 */
+/** spec/cluster/models/world.mu:55 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/cluster/models/world.mu:52 */
+/** spec/cluster/models/world.mu:59 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -264,9 +300,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 50, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 53, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 56, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 57, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 60, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -279,7 +315,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:42) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:49) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -288,7 +324,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '8c56cd01179c71e26c18b5309a6cb0c4b7c70e46cbb8e50e723927f022067f2f',
+  hash: '64a4625fa0d1365f4a34c58ab0f87c2fdfe0b9d8d5414b0144bb8af656c2d108',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -319,12 +355,22 @@ export interface TrialsConfig {
 export interface TrialsState {
   readonly active: boolean
   readonly promoted: boolean
+  readonly address: boolean
   readonly boot: number
+  /** The label of the parameters that `web` runs with, and whether its agent has ever failed. */
+  readonly definition: string
+  readonly hasFailed: boolean
   readonly doing: Job | null
   readonly fails: boolean
   /** The parameters have changed since the last start was called. */
   readonly redefined: boolean
   readonly misconfigured: boolean
+  /** The label of the parameters in the latest transition's CIB. */
+  readonly planned: string
+  /** The resource has died, and the cluster has not acted on it since. */
+  readonly died: boolean
+  /** The number of monitors that must succeed after a recovery, before the cluster has had time to learn of it. */
+  readonly unconfirmed: number
   readonly armed: SortedSet<Named>
 }
 
@@ -339,11 +385,17 @@ function freshOfTrials({ config }: TrialsGiven): TrialsState {
   return {
     active: false,
     promoted: false,
+    address: false,
     boot: -1,
+    definition: '',
+    hasFailed: false,
     doing: null,
     fails: false,
     redefined: false,
     misconfigured: config.misconfigured,
+    planned: '',
+    died: false,
+    unconfirmed: 0,
     armed: emptySet(),
   }
 }
@@ -353,11 +405,17 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
   return {
     active: state.active,
     promoted: state.promoted,
+    address: state.address,
     boot: state.boot,
+    definition: state.definition,
+    hasFailed: state.hasFailed,
     doing: state.doing,
     fails: state.fails,
     redefined: state.redefined,
     misconfigured: state.misconfigured,
+    planned: state.planned,
+    died: state.died,
+    unconfirmed: state.unconfirmed,
     armed: state.armed,
   }
 }
@@ -367,6 +425,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
   return match<string, Reaction<TrialsWork>>(name)
     .with('Booted', () => (x, { body }) => onBooted(x, body as Booted))
     .with('start', () => x => onStartOfTrials(x))
+    .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
@@ -374,108 +433,181 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('Break', () => x => onBreak(x))
     .with('Fail', () => x => onFail(x))
     .with('Die', () => x => onDie(x))
+    .with('Recover', () => x => onRecover(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:102 */
+/** spec/cluster/models/world.mu:120 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
-  if (!x.asked(6, boots !== state.boot)) return x.refuse(6) // only the daemon has restarted
-  state.boot = x.wrote(7, boots)
-  state.active = x.wrote(8, false)
-  state.promoted = x.wrote(9, false)
-  if (!x.asked(10, boots === 0 && has(config.primaries, self))) return x.refuse(10) // nothing runs after a boot
+  if (!x.asked(12, boots !== state.boot)) return x.refuse(12) // only the daemon has restarted
+  state.boot = x.wrote(13, boots)
+  state.active = x.wrote(14, false)
+  state.promoted = x.wrote(15, false)
+  state.address = x.wrote(16, false)
+  state.definition = x.wrote(17, '')
+  state.hasFailed = x.wrote(18, false)
+  if (!x.asked(19, boots === 0 && has(config.primaries, self))) return x.refuse(19) // nothing runs after a boot
   act(x, 'start')
   act(x, 'promote')
 }
 
-/** spec/cluster/models/world.mu:111 */
+/** spec/cluster/models/world.mu:132 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
-  if (x.asked(11, state.active)) {
+  if (x.asked(20, state.active)) {
     x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]) }))
   }
 }
 
-/** spec/cluster/models/world.mu:114 */
+/** spec/cluster/models/world.mu:135 */
+function onPlanned(x: TrialsWork, { cluster }: Planned): void {
+  const { state } = x
+  state.planned = x.wrote(21, labelIn(cluster))
+}
+
+/** spec/cluster/models/world.mu:136 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(12, job.name !== 'web' && job.task !== 'start')) {
+  if (x.asked(22, job.name === 'address')) {
+    runAddress(x, job)
+    return
+  }
+  if (x.asked(23, job.name !== 'web' && job.task !== 'start')) {
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
   }
-  if (!x.asked(13, job.name === 'web')) return x.refuse(13) // it is stuck
+  if (!x.asked(24, job.name === 'web')) return x.refuse(24) // it is stuck
   const other = state.doing
   if (other === null) {
     x.ignore('it is idle')
   } else {
-    if (x.asked(14, other.interval > 0 && job.task === 'stop')) {
+    if (x.asked(25, other.interval > 0 && job.task === 'stop')) {
       x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0, reason: '' }) }))
     } else {
       x.emit(Twice$({ kind: 'Twice' }))
     }
   }
-  state.doing = x.wrote(15, job)
-  if (x.asked(16, job.task === 'start' && state.redefined)) {
-    state.misconfigured = x.wrote(17, false)
+  state.doing = x.wrote(26, job)
+  if (x.asked(27, job.task === 'start' && state.redefined)) {
+    state.misconfigured = x.wrote(28, false)
   }
-  if (x.asked(18, among<string>(job.task, 'start', 'reload-agent'))) {
-    state.redefined = x.wrote(19, false)
+  if (x.asked(29, among<string>(job.task, 'start', 'reload-agent'))) {
+    state.redefined = x.wrote(30, false)
+    state.definition = x.wrote(31, state.planned)
+  }
+  if (x.asked(32, job.task !== 'monitor')) {
+    state.died = x.wrote(33, false)
+    state.unconfirmed = x.wrote(34, 0)
   }
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:132 */
+/** spec/cluster/models/world.mu:183 */
 function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   const { state } = x
-  if (x.asked(20, has(changed, 'web'))) {
-    state.redefined = x.wrote(21, true)
+  if (x.asked(35, has(changed, 'web'))) {
+    state.redefined = x.wrote(36, true)
   }
 }
 
-/** spec/cluster/models/world.mu:135 */
+/** spec/cluster/models/world.mu:186 */
 function onCompareParameters(x: TrialsWork, { place, instances }: CompareParameters): void {
   x.emit(ParametersCompared$({ kind: 'ParametersCompared', place, reloadable: instances }))
 }
 
-/** spec/cluster/models/world.mu:136 */
+/** spec/cluster/models/world.mu:187 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:137 */
+/** spec/cluster/models/world.mu:188 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(22, state.doing !== null)) return x.refuse(22) // it does nothing
-  state.fails = x.wrote(23, true)
+  if (!x.asked(37, state.doing !== null)) return x.refuse(37) // it does nothing
+  state.fails = x.wrote(38, true)
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:163 */
+/** spec/cluster/models/world.mu:224 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(24, true)
+  state.fails = x.wrote(39, true)
 }
 
-/** spec/cluster/models/world.mu:164 */
+/** spec/cluster/models/world.mu:225 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(25, state.active)) return x.refuse(25) // it does not run
+  if (!x.asked(40, state.active)) return x.refuse(40) // it does not run
   act(x, 'stop')
+  state.died = x.wrote(41, true)
+  state.unconfirmed = x.wrote(42, 0)
+  reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:142 */
+/** spec/cluster/models/world.mu:232 */
+function onRecover(x: TrialsWork): void {
+  const { config, state } = x
+  if (!x.asked(43, state.died)) return x.refuse(43) // it has not died, or the cluster has recovered it
+  state.died = x.wrote(44, false)
+  state.active = x.wrote(45, true)
+  state.unconfirmed = x.wrote(46, 2)
+  x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
+}
+
+/** spec/cluster/models/world.mu:165 */
+function runAddress(x: TrialsWork, job: Job): void {
+  const { self, state } = x
+  if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
+    state.address = x.wrote(1, job.task === 'start')
+    const condition = Condition$({ role: state.address ? 'Running' : 'Inactive', hasFailed: false, definition: '' })
+    x.emit(ConditionChanged$({
+      kind: 'ConditionChanged',
+      machine: self,
+      instance: Instance$({ name: job.name, number: null }),
+      condition,
+    }))
+  }
+  x.emit(Ended$({
+    kind: 'Ended',
+    job,
+    ending: Ending$({ status: 0, code: state.address || job.task !== 'monitor' ? 0 : 7, at: 0, reason: '' }),
+  }))
+}
+
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:177) */
+function reportCondition(x: TrialsWork, known: boolean): void {
+  const { self, state } = x
+  state.hasFailed = x.wrote(2, state.hasFailed || !known)
+  const role: TrueRole = (state.promoted ? 'Primary' : state.active ? 'Running' : 'Inactive') as TrueRole
+  const condition = known ? Condition$({ role, hasFailed: state.hasFailed, definition: state.definition }) : null
+  x.emit(ConditionChanged$({
+    kind: 'ConditionChanged',
+    machine: self,
+    instance: Instance$({ name: 'web', number: null }),
+    condition,
+  }))
+}
+
+/** spec/cluster/models/world.mu:193 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
-  if (!x.asked(0, state.doing !== null)) return // it was stopped
+  if (!x.asked(3, state.doing !== null)) return // it was stopped
   const job = state.doing
   if (job !== null) {
-    state.doing = x.wrote(1, null)
+    state.doing = x.wrote(4, null)
     const refuses = state.misconfigured && job.task === 'start'
     const failing = refuses || state.fails && job.task !== 'monitor' || has(config.broken, job.task)
-    if (x.asked(2, failing)) {
-      state.fails = x.wrote(3, false)
+    if (x.asked(5, failing)) {
+      state.fails = x.wrote(6, false)
+      reportCondition(x, false)
     } else {
       act(x, job.task)
+    }
+    if (x.asked(7, job.interval > 0 && state.unconfirmed > 0)) {
+      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '205:22'))
+      if (x.asked(9, state.unconfirmed === 0)) {
+        reportCondition(x, true)
+      }
     }
     const found: number = state.promoted ? 8 : state.active ? 0 : 7
     const code: number = refuses ? 6 : failing ? 1 : job.task === 'monitor' ? found : 0
@@ -483,7 +615,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:152 */
+/** spec/cluster/models/world.mu:212 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -497,8 +629,9 @@ function act(x: TrialsWork, task: string): void {
   } else {
     return
   }
-  state.active = x.wrote(4, task !== 'stop')
-  state.promoted = x.wrote(5, task === 'promote')
+  state.active = x.wrote(10, task !== 'stop')
+  state.promoted = x.wrote(11, task === 'promote')
+  reportCondition(x, true)
 }
 
 const settingsOfTrials: Settings<TrialsConfig> = {
@@ -518,43 +651,70 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 143, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 1 */ { kind: 'assign', file, line: 144, column: 5, text: 'doing := None', field: 'doing' },
-  /* 2 */ { kind: 'if', file, line: 147, column: 8, text: 'failing' },
-  /* 3 */ { kind: 'assign', file, line: 147, column: 18, text: 'fails := false', field: 'fails' },
-  /* 4 */ { kind: 'assign', file, line: 160, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 161, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 6 */ { kind: 'when', file, line: 103, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 7 */ { kind: 'assign', file, line: 104, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 8 */ { kind: 'assign', file, line: 105, column: 5, text: 'active := false', field: 'active' },
-  /* 9 */ { kind: 'assign', file, line: 106, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 10 */ { kind: 'when', file, line: 107, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 11 */ { kind: 'if', file, line: 112, column: 8, text: 'active' },
-  /* 12 */ { kind: 'if', file, line: 115, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 13 */ { kind: 'when', file, line: 118, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 14 */ { kind: 'if', file, line: 121, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 15 */ { kind: 'assign', file, line: 127, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 16 */ { kind: 'if', file, line: 128, column: 8, text: 'job.task == "start" and redefined' },
-  /* 17 */ { kind: 'assign', file, line: 128, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
-  /* 18 */ { kind: 'if', file, line: 129, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 19 */ { kind: 'assign', file, line: 129, column: 50, text: 'redefined := false', field: 'redefined' },
-  /* 20 */ { kind: 'if', file, line: 133, column: 8, text: '"web" in changed' },
-  /* 21 */ { kind: 'assign', file, line: 133, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 22 */ { kind: 'when', file, line: 138, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 23 */ { kind: 'assign', file, line: 139, column: 5, text: 'fails := true', field: 'fails' },
-  /* 24 */ { kind: 'assign', file, line: 163, column: 13, text: 'fails := true', field: 'fails' },
-  /* 25 */ { kind: 'when', file, line: 165, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'if', file, line: 166, column: 8, text: 'job.task in { "start", "stop" }' },
+  /* 1 */ { kind: 'assign', file, line: 167, column: 7, text: 'address := job.task == "start"', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 178, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 194, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'if', file, line: 198, column: 8, text: 'failing' },
+  /* 6 */ { kind: 'assign', file, line: 199, column: 7, text: 'fails := false', field: 'fails' },
+  /* 7 */ { kind: 'if', file, line: 204, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 8 */ { kind: 'assign', file, line: 205, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 9 */ { kind: 'if', file, line: 206, column: 10, text: 'unconfirmed == 0' },
+  /* 10 */ { kind: 'assign', file, line: 220, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 221, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 12 */ { kind: 'when', file, line: 121, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 13 */ { kind: 'assign', file, line: 122, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 14 */ { kind: 'assign', file, line: 123, column: 5, text: 'active := false', field: 'active' },
+  /* 15 */ { kind: 'assign', file, line: 124, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 16 */ { kind: 'assign', file, line: 125, column: 5, text: 'address := false', field: 'address' },
+  /* 17 */ { kind: 'assign', file, line: 126, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 18 */ { kind: 'assign', file, line: 127, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 19 */ { kind: 'when', file, line: 128, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 20 */ { kind: 'if', file, line: 133, column: 8, text: 'active' },
+  /* 21 */ { kind: 'assign', file, line: 135, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 22 */ { kind: 'if', file, line: 137, column: 8, text: 'job.name == "address"' },
+  /* 23 */ { kind: 'if', file, line: 141, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 24 */ { kind: 'when', file, line: 144, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 25 */ { kind: 'if', file, line: 147, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 26 */ { kind: 'assign', file, line: 153, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 27 */ { kind: 'if', file, line: 154, column: 8, text: 'job.task == "start" and redefined' },
+  /* 28 */ { kind: 'assign', file, line: 154, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
+  /* 29 */ { kind: 'if', file, line: 155, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 30 */ { kind: 'assign', file, line: 156, column: 7, text: 'redefined := false', field: 'redefined' },
+  /* 31 */ { kind: 'assign', file, line: 157, column: 7, text: 'definition := planned', field: 'definition' },
+  /* 32 */ { kind: 'if', file, line: 159, column: 8, text: 'job.task != "monitor"' },
+  /* 33 */ { kind: 'assign', file, line: 160, column: 7, text: 'died := false', field: 'died' },
+  /* 34 */ { kind: 'assign', file, line: 161, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 35 */ { kind: 'if', file, line: 184, column: 8, text: '"web" in changed' },
+  /* 36 */ { kind: 'assign', file, line: 184, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 37 */ { kind: 'when', file, line: 189, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 38 */ { kind: 'assign', file, line: 190, column: 5, text: 'fails := true', field: 'fails' },
+  /* 39 */ { kind: 'assign', file, line: 224, column: 13, text: 'fails := true', field: 'fails' },
+  /* 40 */ { kind: 'when', file, line: 226, column: 10, text: 'active', reason: 'it does not run' },
+  /* 41 */ { kind: 'assign', file, line: 228, column: 5, text: 'died := true', field: 'died' },
+  /* 42 */ { kind: 'assign', file, line: 229, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 43 */ { kind: 'when', file, line: 233, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 44 */ { kind: 'assign', file, line: 234, column: 5, text: 'died := false', field: 'died' },
+  /* 45 */ { kind: 'assign', file, line: 235, column: 5, text: 'active := true', field: 'active' },
+  /* 46 */ { kind: 'assign', file, line: 236, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
   state: [
     { name: 'active', shape: { kind: 'bool' }, durable: true },
     { name: 'promoted', shape: { kind: 'bool' }, durable: true },
+    { name: 'address', shape: { kind: 'bool' }, durable: true },
     { name: 'boot', shape: { kind: 'int' }, durable: true },
+    { name: 'definition', shape: { kind: 'text' }, durable: true },
+    { name: 'hasFailed', shape: { kind: 'bool' }, durable: true },
     { name: 'doing', shape: { kind: 'option', of: JobShape }, durable: false },
     { name: 'fails', shape: { kind: 'bool' }, durable: false },
     { name: 'redefined', shape: { kind: 'bool' }, durable: false },
     { name: 'misconfigured', shape: { kind: 'bool' }, durable: false },
+    { name: 'planned', shape: { kind: 'text' }, durable: false },
+    { name: 'died', shape: { kind: 'bool' }, durable: false },
+    { name: 'unconfirmed', shape: { kind: 'int' }, durable: false },
   ],
   fresh: freshOfTrials,
   react: reactOfTrials,
@@ -562,26 +722,44 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 }
 
 /**
- * Simulates the agent of `web`, whose operations take time. The start of any other resource never ends.
- * (spec/cluster/models/world.mu:76)
+ * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
+ * resource never ends. (spec/cluster/models/world.mu:84)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
-  hears: Booted | Run | Reconfigured | CompareParameters | Break | Fail | Die,
-  emits: Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
+  hears: Booted | Planned | Run | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
+  emits: ConditionChanged | Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: 'bfbcd3a1132cbf4ca32385149e9d614e1070331154b0388fe745b988d23a0e22',
+  hash: '2a59328f3712ccfb123b1c4cbda4eac17d807038e9aad9f9caf94cfede121c1a',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [] }],
   receives: [],
-  hears: [BootedShape, RunShape, ReconfiguredShape, CompareParametersShape, BreakShape, FailShape, DieShape],
+  hears: [
+    BootedShape,
+    PlannedShape,
+    RunShape,
+    ReconfiguredShape,
+    CompareParametersShape,
+    BreakShape,
+    FailShape,
+    DieShape,
+    RecoverShape,
+  ],
   sends: [],
-  emits: [EndedShape, ActivatedShape, DeactivatedShape, InheritedShape, TwiceShape, ParametersComparedShape],
+  emits: [
+    ConditionChangedShape,
+    EndedShape,
+    ActivatedShape,
+    DeactivatedShape,
+    InheritedShape,
+    TwiceShape,
+    ParametersComparedShape,
+  ],
   sites: sitesOfTrials,
   rules: rulesOfTrials,
   configure: (self, given) => configure(settingsOfTrials, self, given),
@@ -631,7 +809,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:184 */
+/** spec/cluster/models/world.mu:260 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -642,8 +820,26 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
     x.emit(Ask$({
       kind: 'Ask',
       id,
+      order: Configure$({ kind: 'Configure', cluster: relabelled(x), changed: setOf<string>(['web']) }),
+    }))
+  } else if (wish === 'RedefineInMaintenance') {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
+      order: Configure$({
+        kind: 'Configure',
+        cluster: withOption(relabelled(x), 'maintenance-mode', true),
+        changed: setOf<string>(['web']),
+      }),
+    }))
+  } else if (wish === 'Restore') {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
       order: Configure$({ kind: 'Configure', cluster: config.base, changed: setOf<string>(['web']) }),
     }))
+  } else if (wish === 'Unmanage') {
+    replace(x, unmanaged(config.base))
   } else if (wish === 'Lenient') {
     replace(x, withOption(config.base, 'start-failure-is-fatal', false))
   } else if (wish === 'Maintain') {
@@ -677,18 +873,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:204 */
+/** spec/cluster/models/world.mu:288 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '205:66'), '205:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '289:66'), '289:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:201 */
+/** spec/cluster/models/world.mu:285 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -696,6 +892,11 @@ function replace(x: ConsoleWork, given2: Cluster): void {
     id: size(state.wishes),
     order: Configure$({ kind: 'Configure', cluster: given2, changed: emptySet<string>() }),
   }))
+}
+
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:284) */
+function relabelled({ config, state }: ConsoleReading): Cluster {
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '284:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -709,9 +910,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 185, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 205, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 205, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 261, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 289, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 289, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -726,13 +927,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:174)
+ * (spec/cluster/models/world.mu:250)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: 'b6d41b4609efc0fa541eebb2e3780296c127389b909a66bacbd2e0005ac6cadf',
+  hash: 'e844f0a17e36576aadde3a2ed900aa203a0b4bd069d1038c94d776e4b55f7d4c',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -786,7 +987,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:216 */
+/** spec/cluster/models/world.mu:300 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -795,13 +996,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:219 */
+/** spec/cluster/models/world.mu:303 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:220 */
+/** spec/cluster/models/world.mu:304 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -813,9 +1014,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 217, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 219, column: 49, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 220, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 301, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 303, column: 49, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 304, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -827,12 +1028,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:212 */
+/** spec/cluster/models/world.mu:296 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '060320912f536b3ca5a819f949745344391413bd1e8525f9e18237df3bab8609',
+  hash: '1493a67670d8d7cc78f7f03dc4021f28b3f653ad5358a054e3f3684a15b35f51',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '353f7072d9763239eef90bcb2c1867e8ec11cd051dcccbcb74ba2f4979d7fcc6',
+  hash: '9c3ba049be9cca7b7dea077e7bf3d457ba1fd50ead1d6c8b7be5ee1cb86d6282',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '639256ccda0a0d9b985281ada0e04d0ec654ed4ff8181b0df3219d7967f74ee8',
+  hash: 'eac5233ebc532a9fb025d8058b0ce75b3332d3c1cb2a4e54def658652f5cef5a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -176,11 +176,13 @@ part of Controller {
     match place() {
       None => {
         barred := { r.name for r in cib.resources }
-        if remotes != {} { emit Planned(transition, host: -1, cluster: cluster) }
+        if remotes != {} {
+          emit Planned(transition, host: -1, cluster: cluster, place: replica.place)
+        }
       }
       Some(h) => {
         barred := barredOn(transition.work, h)
-        emit Planned(transition, host: h, cluster: cluster)
+        emit Planned(transition, host: h, cluster: cluster, place: replica.place)
       }
     }
   }

@@ -5,6 +5,7 @@
 use totem/types: Ring, SyncDone, Regular
 use votequorum/messages: QuorumChanged
 use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
+use cluster/disruptions: ContactLost
 use cluster/controller: ReadyToExit
 use cluster/messages: ControllerMessage, Announce, Announced
 use cluster/fence-levels: Device, Level, Topology
@@ -96,13 +97,17 @@ machine Room {
   }
   on KillAll {
     when forall a, b in keys(rings): rings[a] == rings[b] else "one ring at a time"
+    emit ContactLost(machines: keys(rings))
     send KillDaemon to keys(rings)
     dying := keys(rings)
     rings := {}
     rounds := {}
   }
   on Switch(node) from peer { switch(node, { peer }) }
-  on Unplug(node) { switch(node, {}) }
+  on Unplug(node) {
+    emit ContactLost(machines: { node })
+    switch(node, {})
+  }
 
   routine switch(node: Node, fencers: set<Node>) {
     let pending = node in keys(switched) + dying
@@ -125,6 +130,7 @@ machine Room {
 
   routine part(alone: Node) {
     when alone in keys(rings) and size(peersOf(alone)) > 1 else "the node shares a ring with no other node"
+    emit ContactLost(machines: peersOf(alone))
     without(alone)
     form({ alone })
   }
@@ -176,6 +182,8 @@ machine RoomPort {
     all: int = 0
     /// The fence device reports its success after a delay.
     slow: bool = false
+    /// The fence device acts after a delay.
+    lagging: bool = false
     /// Nodes from which `spare` works, and `switch` does not.
     unwired: set<Node> = {}
     topology: Topology = Topology(levels: [], devices: devices)
@@ -185,6 +193,7 @@ machine RoomPort {
     complete: bool = false
     current: Ring = Ring(rep: self, seq: 0)
   }
+  timer switches(node: Node) = 1s
   timer tells(node: Node) = 1s
 
   on start { send Here to config.room }
@@ -217,7 +226,7 @@ machine RoomPort {
   on QueryTopology(node) { emit TopologyResult(node, topology: config.topology) }
   on CallFenceAgent(device, node, action) {
     if device == "switch" and action != "on" and self not in config.unwired {
-      send Switch(node) to config.room
+      if config.lagging { arm switches(node) } else { send Switch(node) to config.room }
     } else {
       emit FenceAgentResult(
         device: device,
@@ -226,6 +235,7 @@ machine RoomPort {
       )
     }
   }
+  on switches(node) { send Switch(node) to config.room }
   on Switched(node) {
     when welcomed else "the input is for an earlier incarnation"
     if config.slow {
@@ -237,7 +247,10 @@ machine RoomPort {
   on tells(node) { emit FenceAgentResult(device: "switch", node: node, done: true) }
 
   on KillDaemon { end() }
-  on Kill { end() }
+  on Kill {
+    if welcomed { emit ContactLost(machines: { self }) }
+    end()
+  }
   on ReadyToExit { end() }
   routine end() {
     when welcomed else "the input is for an earlier incarnation"

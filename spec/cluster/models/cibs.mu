@@ -1,6 +1,6 @@
 /// Small CIBs for the controller's models.
 
-use policy/cib: Cib, NodeEntry, Operation, Promotion, ResourceEntry, Ticket
+use policy/cib: Cib, NodeEntry, Operation, Order, Promotion, ResourceEntry, Ticket
 use policy/values: NameValueSet, Rule, Value
 use cluster/messages: Cluster
 
@@ -82,6 +82,38 @@ fn ticketed(given: Cluster, loss: text): Cluster =
   given with {
     cib: given.cib with { constraints: [RscTicket(Ticket(ticket: "shop", resource: 0, role: 0, loss: loss))] }
   }
+
+/// `web` has a recurring monitor.
+fn monitored(given: Cluster): Cluster =
+  given with { cib: given.cib with { resources: cluster(true, [1_000]).cib.resources } }
+
+/// Sets a meta-attribute of `web`.
+fn withResourceOption(inout given: Cluster, name: text, setting: Value) {
+  for r in [
+    r
+    for r in indices(given.cib.resources)
+    where given.cib.resources[r].name == "web"
+  ] { given.cib.resources[r].meta := set({ name: setting }) + given.cib.resources[r].meta }
+}
+fn unmanaged(given: Cluster): Cluster = withResourceOption(given, "is-managed", value("false", Some(false), None))
+/// `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`).
+fn redefined(given: Cluster, label: text): Cluster = withResourceOption(given, "definition", value(label, None, None))
+
+/// Adds the resource `address`, which starts after the promotion of the clone.
+fn withAddress(inout given: Cluster) {
+  given.cib.resources := append(given.cib.resources, cluster(true, []).cib.resources[0] with { name: "address" })
+  let order = Order(
+    name: "order",
+    first: 0,
+    firstTask: "promote",
+    next: 2,
+    nextTask: "start",
+    kind: Mandatory,
+    symmetrical: None,
+    requireAll: true
+  )
+  given.cib.constraints := [RscOrder(order)]
+}
 
 /// Adds an unrelated resource whose start never ends.
 fn withStuck(given: Cluster): Cluster =

@@ -4,6 +4,7 @@
 /// Models with restarts bound the number of rings, because a node that always returns before the fence device acts is fenced for ever.
 
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
+use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, frozen, inMaintenance, withDisabled, withOption
 use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequest, web, primary
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Unplug, Kill, KillAll, twoSupplies,
@@ -20,7 +21,7 @@ model ClusterGuarantees {
     links stream, notice Gone
     timers early <= 0
   }
-  monitors ActiveOnce, ChangesKept, FencedIsOff, ExecutorRules
+  monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption, ExecutorRules
   fair weak deliver, restarts
   fair strong timers
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)

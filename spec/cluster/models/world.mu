@@ -3,30 +3,37 @@
 
 use votequorum/messages: QuorumChanged
 use cluster/properties: Role, Activated, Deactivated, QuorumsIntersect
-use cluster/outcomes: Job, AgentResult
+use policy/values: merged, emptyContext, textValue
+use cluster/disruptions: Condition, ConditionChanged, TrueRole
+use cluster/outcomes: Job, AgentResult, Instance
 use cluster/controller: Controller
-use cluster/messages: Cluster, RunAgent, AgentExited, SubmitRequest, RequestAnswered, Reconfigured, CompareParameters,
-  ParametersCompared, Inherited
+use cluster/messages: Cluster, RunAgent, AgentExited, SubmitRequest, RequestAnswered, Planned, Reconfigured,
+  CompareParameters, ParametersCompared, Inherited
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
-use cluster/models/cibs: cluster, withOption
+use cluster/models/cibs: cluster, redefined, unmanaged, withOption
 use cluster/models/abstract-ring: Booted, Kill, RoomPort
 
 /// Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
-/// dies. `Fail`: the next operation fails. `Break`: the operation in flight fails now.
+/// dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
+/// the operation in flight fails now.
 signal LoseDisk(blank: bool)
 signal Die
+signal Recover
 signal Fail
 signal Break
 
-/// A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Lenient` turns
-/// `start-failure-is-fatal` off.
+/// A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
+/// first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off.
 type OperatorRequest as "Wish" =
   | Replace
   | Redefine
+  | RedefineInMaintenance
+  | Restore
+  | Unmanage
   | Lenient
   | Maintain
   | Resume
@@ -72,7 +79,8 @@ const probe: Job = Job(
   notifies: None
 )
 
-/// Simulates the agent of `web`, whose operations take time. The start of any other resource never ends.
+/// Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
+/// resource never ends.
 machine Trials {
   config {
     /// The number of nodes on which `web` may be active.
@@ -88,7 +96,11 @@ machine Trials {
   durable {
     active: bool = false
     promoted: bool = false
+    address: bool = false
     boot: int = -1
+    /// The label of the parameters that `web` runs with, and whether its agent has ever failed.
+    definition: text = ""
+    hasFailed: bool = false
   }
   state {
     doing: Job? = None
@@ -96,6 +108,12 @@ machine Trials {
     /// The parameters have changed since the last start was called.
     redefined: bool = false
     misconfigured: bool = config.misconfigured
+    /// The label of the parameters in the latest transition's CIB.
+    planned: text = ""
+    /// The resource has died, and the cluster has not acted on it since.
+    died: bool = false
+    /// The number of monitors that must succeed after a recovery, before the cluster has had time to learn of it.
+    unconfirmed: int = 0
   }
   timer takes = 1s
 
@@ -104,6 +122,9 @@ machine Trials {
     boot := boots
     active := false
     promoted := false
+    address := false
+    definition := ""
+    hasFailed := false
     when boots == 0 and self in config.primaries else "nothing runs after a boot"
     act("start")
     act("promote")
@@ -111,7 +132,12 @@ machine Trials {
   on start {
     if active { emit Inherited(probes: { probe: false }) }
   }
+  on Planned(cluster) { planned := labelIn(cluster) }
   on RunAgent(job) {
+    if job.name == "address" {
+      runAddress(job)
+      return
+    }
     if job.name != "web" and job.task != "start" {
       emit AgentExited(job, ending: AgentResult(status: 0, code: job.expected, at: 0))
     }
@@ -126,8 +152,33 @@ machine Trials {
     }
     doing := Some(job)
     if job.task == "start" and redefined { misconfigured := false }
-    if job.task in { "start", "reload-agent" } { redefined := false }
+    if job.task in { "start", "reload-agent" } {
+      redefined := false
+      definition := planned
+    }
+    if job.task != "monitor" {
+      died := false
+      unconfirmed := 0
+    }
     arm takes
+  }
+  routine runAddress(job: Job) {
+    if job.task in { "start", "stop" } {
+      address := job.task == "start"
+      let condition = Condition(role: if address then Running else Inactive, hasFailed: false, definition: "")
+      emit ConditionChanged(machine: self, instance: Instance(name: job.name, number: None), condition: Some(condition))
+    }
+    emit AgentExited(
+      job,
+      ending: AgentResult(status: 0, code: if address or job.task != "monitor" then 0 else 7, at: 0)
+    )
+  }
+  /// Reports the true state of `web` to `NoNeedlessDisruption`.
+  routine reportCondition(known: bool) {
+    hasFailed := hasFailed or not known
+    let role = if promoted then Primary else if active then Running else Inactive
+    let condition = if known then Some(Condition(role: role, hasFailed: hasFailed, definition: definition)) else None
+    emit ConditionChanged(machine: self, instance: Instance(name: "web", number: None), condition: condition)
   }
   on Reconfigured(changed) {
     if "web" in changed { redefined := true }
@@ -144,7 +195,16 @@ machine Trials {
     doing := None
     let refuses = misconfigured and job.task == "start"
     let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
-    if failing { fails := false } else { act(job.task) }
+    if failing {
+      fails := false
+      reportCondition(false)
+    } else {
+      act(job.task)
+    }
+    if job.interval > 0 and unconfirmed > 0 {
+      unconfirmed := unconfirmed - 1
+      if unconfirmed == 0 { reportCondition(true) }
+    }
     let found = if promoted then 8 else if active then 0 else 7
     let code = if refuses then 6 else if failing then 1 else if job.task == "monitor" then found else 0
     emit AgentExited(job: job, ending: AgentResult(status: 0, code: code, at: 0))
@@ -159,13 +219,29 @@ machine Trials {
     }
     active := task != "stop"
     promoted := task == "promote"
+    reportCondition(true)
   }
   on Fail { fails := true }
   on Die {
     when active else "it does not run"
     act("stop")
+    died := true
+    unconfirmed := 0
+    reportCondition(false)
+  }
+  on Recover {
+    when died else "it has not died, or the cluster has recovered it"
+    died := false
+    active := true
+    unconfirmed := 2
+    emit Activated(role: web, most: config.instances)
   }
 }
+
+/// The label of the parameters of `web` in a CIB.
+fn labelIn(given: Cluster): text =
+  first([textValue(merged(r.meta, emptyContext), "definition", "") for r in given.cib.resources where r.name == "web"])
+    ?? ""
 
 /// Two operations of one resource are running at once.
 signal OperationsOverlap as "Twice"
@@ -186,7 +262,13 @@ machine Console {
     let id = size(wishes)
     match wish {
       Replace => replace(config.base with { source: if self == 1 then "first" else "second" })
-      Redefine => emit SubmitRequest(id, order: Configure(cluster: config.base, changed: { "web" }))
+      Redefine => emit SubmitRequest(id, order: Configure(cluster: relabelled(), changed: { "web" }))
+      RedefineInMaintenance => emit SubmitRequest(
+        id,
+        order: Configure(cluster: withOption(relabelled(), "maintenance-mode", true), changed: { "web" })
+      )
+      Restore => emit SubmitRequest(id, order: Configure(cluster: config.base, changed: { "web" }))
+      Unmanage => replace(unmanaged(config.base))
       Lenient => replace(withOption(config.base, "start-failure-is-fatal", false))
       Maintain => replace(withOption(config.base, "maintenance-mode", true))
       Resume => replace(config.base)
@@ -198,6 +280,8 @@ machine Console {
       Revoke => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: false, standby: false))
     }
   }
+  /// Each change of parameters has its own label.
+  fn relabelled(): Cluster = redefined(config.base, ["a", "b", "c", "d"][size(wishes) - 1])
   routine replace(given: Cluster) {
     emit SubmitRequest(id: size(wishes), order: Configure(cluster: given, changed: {}))
   }

@@ -1,0 +1,927 @@
+// Written by `npm run gen` from spec/cluster/disruptions.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  among,
+  append,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  first,
+  get,
+  given,
+  has,
+  indices,
+  intersect,
+  keepKeys,
+  keysOf,
+  last,
+  mapValues,
+  merge,
+  only,
+  pairs,
+  put,
+  size,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Shoot, ShootShape, type Shot, ShotShape, type Survey, SurveyShape } from '../cluster/fencer.ts'
+import {
+  type Cluster,
+  type Execute,
+  ExecuteShape,
+  type FencingOrdered,
+  FencingOrderedShape,
+  type Place,
+  PlaceShape,
+  type Planned,
+  PlannedShape,
+} from '../cluster/messages.ts'
+import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, runs, sorted } from '../cluster/outcomes.ts'
+import { isOnline, withNodeHistory } from '../cluster/peers.ts'
+import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
+import { runScheduler, stepsIn } from '../cluster/steps.ts'
+import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
+import type { Transition } from '../policy/scheduler.ts'
+import { emptyContext, merged, textValue } from '../policy/values.ts'
+import { type Regular, RegularShape } from '../totem/types.ts'
+
+/**
+ * The fifth guarantee of `cluster/properties`: the cluster disturbs nothing that is healthy.
+ *
+ * **A healthy resource is stopped, demoted or moved, and a node is fenced, only if the scheduler would do so given the true state of
+ * the machines** (`NoNeedlessDisruption`). **Without faults, a change does what its dry run said** (`DryRunHolds`).
+ *
+ * Assumptions, besides those of `cluster/properties`:
+ *
+ * - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
+ * fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
+ * - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
+ * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
+ * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
+ * - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
+ * - A dry run is made when the cluster is idle, nothing else changes meanwhile, and agents set no new promotion scores or attributes.
+ */
+
+const file = 'spec/cluster/disruptions.mu'
+const { itemAt, replaceAt, valueAt } = partialOps(file)
+
+/** spec/cluster/disruptions.mu:27 */
+export type TrueRole = 'Inactive' | 'Running' | 'Primary'
+
+/**
+ * The true state of an instance on a machine. `hasFailed`: its agent has failed there
+ * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:32)
+ */
+export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
+
+/**
+ * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
+ * (spec/cluster/disruptions.mu:35)
+ */
+export type ConditionChanged = Rec & {
+  readonly kind: 'ConditionChanged'
+  readonly machine: NodeId
+  readonly instance: Instance
+  readonly condition: Condition | null
+}
+
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:37) */
+export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
+
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:39) */
+export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
+
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:44) */
+export type Disruption =
+  | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
+  | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
+  | Rec & { readonly kind: 'FencesMember'; readonly node: NodeId }
+
+/**
+ * The verdict on a transition: its disruptions that the true state would not have caused, and the members that it rightly fences.
+ * (spec/cluster/disruptions.mu:154)
+ */
+export type Review = Rec & {
+  readonly place: Place
+  readonly needless: SortedSet<Disruption>
+  readonly rightlyFenced: SortedSet<NodeId>
+}
+
+/**
+ * An action that changes the role or the parameters of a resource on a node.
+ * (spec/cluster/disruptions.mu:258)
+ */
+export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
+
+/**
+ * A dry run has predicted these actions, and the change is about to be made.
+ * (spec/cluster/disruptions.mu:262)
+ */
+export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
+
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:264) */
+export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
+
+export const TrueRoleShape: EnumShape = {
+  kind: 'enum',
+  name: 'TrueRole',
+  cases: [{ name: 'Inactive', fields: [] }, { name: 'Running', fields: [] }, { name: 'Primary', fields: [] }],
+}
+
+export const ConditionShape: RecordShape = {
+  kind: 'record',
+  name: 'Condition',
+  tag: false,
+  fields: [
+    { name: 'role', shape: TrueRoleShape },
+    { name: 'hasFailed', shape: { kind: 'bool' } },
+    { name: 'definition', shape: { kind: 'text' } },
+  ],
+}
+
+export const ConditionChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'ConditionChanged',
+  tag: true,
+  fields: [
+    { name: 'machine', shape: { kind: 'node' } },
+    { name: 'instance', shape: InstanceShape },
+    { name: 'condition', shape: { kind: 'option', of: ConditionShape } },
+  ],
+}
+
+export const ContactLostShape: RecordShape = {
+  kind: 'record',
+  name: 'ContactLost',
+  tag: true,
+  fields: [{ name: 'machines', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const ContactRestoredShape: RecordShape = { kind: 'record', name: 'ContactRestored', tag: true, fields: [] }
+
+export const DisruptionShape: EnumShape = {
+  kind: 'enum',
+  name: 'Disruption',
+  cases: [
+    { name: 'Stops', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'instance', shape: InstanceShape }] },
+    {
+      name: 'Demotes',
+      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'instance', shape: InstanceShape }],
+    },
+    { name: 'FencesMember', fields: [{ name: 'node', shape: { kind: 'node' } }] },
+  ],
+}
+
+export const ReviewShape: RecordShape = {
+  kind: 'record',
+  name: 'Review',
+  tag: false,
+  fields: [
+    { name: 'place', shape: PlaceShape },
+    { name: 'needless', shape: { kind: 'set', of: DisruptionShape } },
+    { name: 'rightlyFenced', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const RoleChangeShape: RecordShape = {
+  kind: 'record',
+  name: 'RoleChange',
+  tag: false,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'resource', shape: { kind: 'text' } },
+    { name: 'task', shape: { kind: 'text' } },
+  ],
+}
+
+export const PredictedShape: RecordShape = {
+  kind: 'record',
+  name: 'Predicted',
+  tag: true,
+  fields: [{ name: 'actions', shape: { kind: 'set', of: RoleChangeShape } }],
+}
+
+export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'ChangeCompleted', tag: true, fields: [] }
+
+const Instance$ = maker<Instance>('name', 'number')
+const Stops$ = maker<Disruption>('kind', 'node', 'instance')
+const Demotes$ = maker<Disruption>('kind', 'node', 'instance')
+const FencesMember$ = maker<Disruption>('kind', 'node')
+const Outcome$ = maker<Outcome>(
+  'task',
+  'interval',
+  'status',
+  'code',
+  'expected',
+  'call',
+  'changed',
+  'latest',
+  'source',
+  'target',
+  'parameters',
+)
+const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', 'outcomes')
+const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
+const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
+
+/** spec/cluster/disruptions.mu:49 */
+export function disruptionBy(node: NodeId, job: Job): Disruption | null {
+  const instance = Instance$({ name: job.name, number: job.number })
+  return among<string>(job.task, 'stop', 'migrate_to')
+    ? Stops$({ kind: 'Stops', node, instance })
+    : job.task === 'demote' ? Demotes$({ kind: 'Demotes', node, instance }) : null
+}
+
+/** spec/cluster/disruptions.mu:57 */
+export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
+  const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
+  let all: SortedSet<Disruption> = emptySet<Disruption>()
+  for (const step of stepsIn(transition).values) {
+    const it = step.deed
+    matched: {
+      if (it.kind === 'Runs') {
+        const { host: h2, job } = it
+        if (has(nodes, h2)) {
+          const one = disruptionBy(valueAt(nodes, h2, '62:23'), job)
+          if (one !== null) {
+            all = union(all, setOf<Disruption>([one]))
+          } else {}
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+    const it2 = step.deed
+    matched2: {
+      if (it2.kind === 'Fences') {
+        const { host: h3, action } = it2
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '64:92'))) {
+          all = union(
+            all,
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '65:35') })]),
+          )
+          break matched2
+        }
+      }
+      {
+        break matched2
+      }
+    }
+  }
+  return all
+}
+
+/** spec/cluster/disruptions.mu:73 */
+export function hasSucceeded(o: Outcome): boolean {
+  return o.status === 0 &&
+    (o.code === o.expected || o.task === 'monitor' && o.interval === 0 && among<number>(o.code, 0, 7, 8))
+}
+
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:77) */
+export function recordedRole(entries: List<Outcome>): TrueRole | null {
+  const o = last(entries)
+  if (o === null) return 'Inactive'
+  return !hasSucceeded(o)
+    ? null
+    : o.code === 7 || !runs(entries) ? 'Inactive' : o.code === 8 || o.task === 'promote' ? 'Primary' : 'Running'
+}
+
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:87) */
+export function entryFor(role: TrueRole): Outcome {
+  return Outcome$({
+    task: role === 'Primary' ? 'promote' : role === 'Running' ? 'start' : 'stop',
+    interval: 0,
+    status: 0,
+    code: 0,
+    expected: 0,
+    call: 0,
+    changed: null,
+    latest: false,
+    source: null,
+    target: null,
+    parameters: 'Same',
+  })
+}
+
+/**
+ * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
+ * (spec/cluster/disruptions.mu:103)
+ */
+export function correct(history: History, truth: Condition, configured: string): History {
+  let history2: History = history
+  if (history2.outcomes.items.some(o => o.status === -1)) {
+    return history2
+  }
+  const failures = new List<Outcome>(history2.outcomes.items.filter(o2 => o2.latest))
+  if (recordedRole(history2.outcomes) !== truth.role || size(failures) !== 0 && !truth.hasFailed) {
+    history2 = alter(history2, {
+      outcomes: append(truth.hasFailed ? failures : List.of<Outcome>(), entryFor(truth.role)),
+    })
+  }
+  if (truth.definition === configured && truth.role !== 'Inactive') {
+    history2 = alter(history2, {
+      outcomes: new List<Outcome>(history2.outcomes.items.map(o3 => alter(o3, { parameters: 'Same' }))),
+    })
+  }
+  return history2
+}
+
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:115) */
+export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
+  let node2: NodeEntry = node
+  let own: Own = nodeHistoryOf(node2)
+  for (const r of cib.resources.items) {
+    for (const [instance, known] of pairs(conditions)) {
+      matched: {
+        if (known !== null) {
+          if (instance.name === r.name) {
+            const at2 = first(
+              new List<number>(
+                indices(own.histories).items.filter(
+                  i => itemAt(own.histories, i, '124:19').name === r.name &&
+                    itemAt(own.histories, i, '124:55').number === instance.number
+                ),
+              ),
+            )
+            const blank = History$({
+              name: r.name,
+              number: instance.number,
+              class: r.class,
+              provider: r.provider,
+              type: r.type,
+              outcomes: List.of<Outcome>(),
+            })
+            const label = textValue(merged(r.meta, emptyContext), 'definition', '')
+            if (at2 !== null) {
+              own = alter(own, {
+                histories: replaceAt(
+                  own.histories,
+                  at2,
+                  correct(itemAt(own.histories, at2, '137:30'), known, label),
+                  '137:22',
+                ),
+              })
+            } else {
+              if (known.role !== 'Inactive') {
+                own = alter(own, { histories: append(own.histories, correct(blank, known, label)) })
+              }
+            }
+            own = alter(own, {
+              failures: new List<Failures>(
+                own.failures.items.filter(f => known.hasFailed || f.name !== r.name || f.number !== instance.number),
+              ),
+            })
+            break matched
+          }
+        }
+        {
+          break matched
+        }
+      }
+    }
+  }
+  node2 = withNodeHistory(node2, sorted(own))
+  return node2
+}
+
+/** spec/cluster/disruptions.mu:156 */
+export function reviewOf(
+  transition: Transition,
+  cluster: Cluster,
+  place: Place,
+  truth: SortedMap<NodeId, SortedMap<Instance, Condition | null>>,
+): Review {
+  const planned = disruptionsIn(transition, cluster)
+  let needless: SortedSet<Disruption> = emptySet<Disruption>()
+  if (size(planned) !== 0) {
+    let cib: Cib = alter(cluster.cib, { nodes: transition.work.cib.nodes })
+    for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(truth)))) {
+      cib = alter(cib, {
+        nodes: replaceAt(
+          cib.nodes,
+          h,
+          correctNode(itemAt(cib.nodes, h, '161:59'), cluster.cib, valueAt(truth, n, '161:86')),
+          '161:47',
+        ),
+      })
+    }
+    if (!same(cib.nodes, transition.work.cib.nodes)) {
+      needless = without(planned, disruptionsIn(runScheduler(cib), cluster))
+    }
+  }
+  const fenced = only(
+    keysOf(cluster.hosts),
+    n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
+  )
+  return Review$({ place, needless, rightlyFenced: fenced })
+}
+
+/** spec/cluster/disruptions.mu:259 */
+export function changesRole(task: string): boolean {
+  return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
+}
+
+export interface NoNeedlessDisruptionConfig {}
+
+export interface NoNeedlessDisruptionState {
+  readonly truth: SortedMap<NodeId, SortedMap<Instance, Condition | null>>
+  /** The sequence number of each member's ring. */
+  readonly rings: SortedMap<NodeId, number>
+  /** The review of each member's current transition. */
+  readonly reviews: SortedMap<NodeId, Review>
+  /** The nodes that may be fenced, and those that may not because a device has done so since their loss. */
+  readonly suspects: SortedSet<NodeId>
+  readonly rebooted: SortedSet<NodeId>
+  /**
+   * For each fencer, the targets of its calls of devices. The value is false if the target was lost again since the call.
+   */
+  readonly calls: SortedMap<NodeId, SortedMap<NodeId, boolean>>
+  readonly armed: SortedSet<Named>
+}
+
+type NoNeedlessDisruptionGiven = Given<NoNeedlessDisruptionConfig>
+type NoNeedlessDisruptionReading = Reading<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState>
+type NoNeedlessDisruptionWork = Work<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState>
+
+/** The state before `start`. */
+function freshOfNoNeedlessDisruption(): NoNeedlessDisruptionState {
+  return {
+    truth: emptyMap<NodeId, SortedMap<Instance, Condition | null>>(),
+    rings: emptyMap<NodeId, number>(),
+    reviews: emptyMap<NodeId, Review>(),
+    suspects: emptySet<NodeId>(),
+    rebooted: emptySet<NodeId>(),
+    calls: emptyMap<NodeId, SortedMap<NodeId, boolean>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfNoNeedlessDisruption(state: NoNeedlessDisruptionState): Open<NoNeedlessDisruptionState> {
+  return {
+    truth: state.truth,
+    rings: state.rings,
+    reviews: state.reviews,
+    suspects: state.suspects,
+    rebooted: state.rebooted,
+    calls: state.calls,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptionWork> {
+  return match<string, Reaction<NoNeedlessDisruptionWork>>(name)
+    .with('start', () => () => {})
+    .with('ConditionChanged', () => (x, { body, at }) => onConditionChanged(x, body as ConditionChanged, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOff(x, body as PoweredOff, at))
+    .with('Regular', () => (x, { body, at }) => onRegular(x, body as Regular, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
+    .with('Execute', () => (x, { body, at }) => onExecute(x, body as Execute, at))
+    .with('ContactLost', () => (x, { body, at }) => onContactLost(x, body as ContactLost, at))
+    .with('ContactRestored', () => (x, { at }) => onContactRestored(x, at))
+    .with('FencingOrdered', () => (x, { body, at }) => onFencingOrdered(x, body as FencingOrdered, at))
+    .with('Survey', () => (x, { body, at }) => onSurvey(x, body as Survey, at))
+    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/disruptions.mu:184 */
+function onConditionChanged(
+  x: NoNeedlessDisruptionWork,
+  { machine, instance, condition }: ConditionChanged,
+  node: NodeId,
+): void {
+  const { state } = x
+  state.truth = x.wrote(
+    2,
+    put(
+      state.truth,
+      machine,
+      merge(
+        get(state.truth, machine) ?? emptyMap<Instance, Condition | null>(),
+        mapOf<Instance, Condition | null>([[instance, condition]]),
+      ),
+    ),
+  )
+}
+
+/** spec/cluster/disruptions.mu:187 */
+function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
+  const { state } = x
+  state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
+}
+
+/** spec/cluster/disruptions.mu:188 */
+function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
+  const { state } = x
+  state.rings = x.wrote(4, put(state.rings, node, ring.seq))
+  state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
+}
+
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:193) */
+function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
+  const { state } = x
+  state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
+  state.reviews = x.wrote(7, dropKeys(state.reviews, setOf<NodeId>([node])))
+  state.calls = x.wrote(8, dropKeys(state.calls, setOf<NodeId>([node])))
+  suspect(x, without(state.rebooted, setOf<NodeId>([node])))
+}
+
+/**
+ * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
+ * to another ring may have acted since, so their part of the status is left as it is.
+ * (spec/cluster/disruptions.mu:202)
+ */
+function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
+  const { state } = x
+  const earlier = new List<Review>(
+    pairs(state.reviews).filter(
+      ([n, r]) => n !== node && same(r.place.ring, place.ring) && r.place.index >= place.index
+    ).map(([n, r]) => r),
+  )
+  state.reviews = x.wrote(
+    9,
+    put(
+      state.reviews,
+      node,
+      given(
+        first(earlier),
+        it =>
+          it !== null
+            ? it
+            : reviewOf(
+                transition,
+                cluster,
+                place,
+                dropKeys(
+                  state.truth,
+                  setOf<NodeId>(
+                    pairs(state.rings).filter(([n2, seq]) => seq !== place.ring.seq).map(([n2, seq]) => n2),
+                  ),
+                ),
+              ),
+      ),
+    ),
+  )
+  suspect(x, without(valueAt(state.reviews, node, '212:13').rightlyFenced, state.rebooted))
+}
+
+/** spec/cluster/disruptions.mu:214 */
+function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
+  const action = disruptionBy(node, job)
+  if (action !== null) {
+    if (!x.asked(11, has(state.reviews, node))) return x.refuse(11) // the action interrupts nothing
+    if (!x.asked(12, get(state.truth, node) !== null)) return x.refuse(12) // nothing is known to run on the machine
+    const conditions = get(state.truth, node)
+    if (conditions !== null) {
+      const healthy = pairs(conditions).some(
+        ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
+      )
+      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '220:57').needless, action))
+    } else {}
+  } else {}
+}
+
+/** spec/cluster/disruptions.mu:227 */
+function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
+  const { state } = x
+  suspect(x, machines)
+  state.calls = x.wrote(
+    14,
+    mapValues(
+      state.calls,
+      targets => merge(
+        targets,
+        mapOf<NodeId, boolean>(intersect(keysOf(targets), machines).items.map(t => [t, false] as const)),
+      ),
+    ),
+  )
+}
+
+/** spec/cluster/disruptions.mu:231 */
+function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
+  const { state } = x
+  state.suspects = x.wrote(15, emptySet<NodeId>())
+  state.rebooted = x.wrote(16, emptySet<NodeId>())
+}
+
+/** spec/cluster/disruptions.mu:235 */
+function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
+  suspect(x, setOf<NodeId>([target]))
+}
+
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:237) */
+function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
+  const { state } = x
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '238:49').rightlyFenced, target)
+  x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
+  x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
+}
+
+/** spec/cluster/disruptions.mu:242 */
+function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(19, action === 'reboot')) {
+    state.calls = x.wrote(
+      20,
+      put(
+        state.calls,
+        node,
+        merge(get(state.calls, node) ?? emptyMap<NodeId, boolean>(), mapOf<NodeId, boolean>([[target, true]])),
+      ),
+    )
+  }
+}
+
+/** spec/cluster/disruptions.mu:245 */
+function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
+  const targets = get(state.calls, node)
+  if (targets !== null) {
+    if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
+    if (x.asked(23, done2 && valueAt(targets, target, '247:17'))) {
+      state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
+      state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
+    }
+    state.calls = x.wrote(
+      26,
+      size(targets) === 1
+        ? dropKeys(state.calls, setOf<NodeId>([node]))
+        : merge(
+            state.calls,
+            mapOf<NodeId, SortedMap<NodeId, boolean>>([[node, dropKeys(targets, setOf<NodeId>([target]))]]),
+          ),
+    )
+  } else {}
+}
+
+/** spec/cluster/disruptions.mu:223 */
+function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
+  const { state } = x
+  state.suspects = x.wrote(0, union(state.suspects, machines))
+  state.rebooted = x.wrote(1, without(state.rebooted, machines))
+}
+
+const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfNoNeedlessDisruption: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 224, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 225, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 185, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 187, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'assign', file, line: 189, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 5 */ { kind: 'assign', file, line: 190, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 6 */ { kind: 'assign', file, line: 194, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 9 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 10 */ { kind: 'when', file, line: 215, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 11 */ { kind: 'when', file, line: 215, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 12 */ { kind: 'when', file, line: 216, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 13 */ { kind: 'assert', file, line: 220, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 14 */ { kind: 'assign', file, line: 229, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 15 */ { kind: 'assign', file, line: 232, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 16 */ { kind: 'assign', file, line: 233, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 17 */ { kind: 'assert', file, line: 239, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 18 */ { kind: 'assert', file, line: 240, column: 24, text: 'rightly or target not in rebooted' },
+  /* 19 */ { kind: 'if', file, line: 243, column: 8, text: 'action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 243, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 21 */ { kind: 'when', file, line: 246, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 22 */ { kind: 'when', file, line: 246, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 23 */ { kind: 'if', file, line: 247, column: 8, text: 'done and targets[target]' },
+  /* 24 */ { kind: 'assign', file, line: 248, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 25 */ { kind: 'assign', file, line: 249, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 26 */ { kind: 'assign', file, line: 251, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+]
+
+const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
+  state: [
+    {
+      name: 'truth',
+      shape: {
+        kind: 'map',
+        key: { kind: 'node' },
+        of: { kind: 'map', key: InstanceShape, of: { kind: 'option', of: ConditionShape } },
+      },
+      durable: false,
+    },
+    { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'reviews', shape: { kind: 'map', key: { kind: 'node' }, of: ReviewShape }, durable: false },
+    { name: 'suspects', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'rebooted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'calls',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfNoNeedlessDisruption,
+  react: reactOfNoNeedlessDisruption,
+  draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
+}
+
+/** spec/cluster/disruptions.mu:170 */
+export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
+  kind: 'monitor',
+  name: 'NoNeedlessDisruption',
+  module: 'cluster/disruptions',
+  hash: '4066806cfe1679b00128c0ab33ea57d822b25acbccdbdc8052c5c244bdc9b711',
+  config: settingsOfNoNeedlessDisruption.fields,
+  phases: [],
+  state: rulesOfNoNeedlessDisruption.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ConditionChangedShape,
+    PoweredOffShape,
+    RegularShape,
+    PlannedShape,
+    ExecuteShape,
+    ContactLostShape,
+    ContactRestoredShape,
+    FencingOrderedShape,
+    SurveyShape,
+    ShootShape,
+    ShotShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfNoNeedlessDisruption,
+  rules: rulesOfNoNeedlessDisruption,
+  configure: (self, given) => configure(settingsOfNoNeedlessDisruption, self, given),
+  initial: (context, kept) => firstState(rulesOfNoNeedlessDisruption, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfNoNeedlessDisruption, context, state, input, watch),
+  quick: quickStep(rulesOfNoNeedlessDisruption, copyOfNoNeedlessDisruption),
+}
+
+export interface DryRunHoldsConfig {}
+
+export interface DryRunHoldsState {
+  /** The actions of the latest dry run, while its change is under way, and those of them that have not begun. */
+  readonly predicted: SortedSet<RoleChange> | null
+  readonly outstanding: SortedSet<RoleChange>
+  readonly armed: SortedSet<Named>
+}
+
+type DryRunHoldsGiven = Given<DryRunHoldsConfig>
+type DryRunHoldsReading = Reading<DryRunHoldsConfig, DryRunHoldsState>
+type DryRunHoldsWork = Work<DryRunHoldsConfig, DryRunHoldsState>
+
+/** The state before `start`. */
+function freshOfDryRunHolds(): DryRunHoldsState {
+  return {
+    predicted: null,
+    outstanding: emptySet<RoleChange>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfDryRunHolds(state: DryRunHoldsState): Open<DryRunHoldsState> {
+  return {
+    predicted: state.predicted,
+    outstanding: state.outstanding,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
+  return match<string, Reaction<DryRunHoldsWork>>(name)
+    .with('start', () => () => {})
+    .with('Predicted', () => (x, { body, at }) => onPredicted(x, body as Predicted, at))
+    .with('ContactLost', () => (x, { at }) => onContactLostOfDryRunHolds(x, at))
+    .with('ConditionChanged', () => (x, { body, at }) => onConditionChangedOfDryRunHolds(x, body as ConditionChanged, at))
+    .with('Execute', () => (x, { body, at }) => onExecuteOfDryRunHolds(x, body as Execute, at))
+    .with('ChangeCompleted', () => (x, { at }) => onChangeCompleted(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/disruptions.mu:272 */
+function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
+  const { state } = x
+  state.predicted = x.wrote(2, actions)
+  state.outstanding = x.wrote(3, actions)
+}
+
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:277) */
+function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
+  forget(x)
+}
+
+/** spec/cluster/disruptions.mu:278 */
+function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
+  if (x.asked(4, condition === null)) {
+    forget(x)
+  }
+}
+
+/** spec/cluster/disruptions.mu:281 */
+function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
+  const actions = state.predicted
+  if (actions !== null) {
+    if (!x.asked(6, changesRole(job.task))) return x.refuse(6) // no dry run covers the action
+    const action = RoleChange$({ node, resource: job.name, task: job.task })
+    x.assert(7, 'onlyAsPredicted', has(actions, action))
+    state.outstanding = x.wrote(8, without(state.outstanding, setOf<RoleChange>([action])))
+  } else {}
+}
+
+/** spec/cluster/disruptions.mu:287 */
+function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
+  const { state } = x
+  x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
+  forget(x)
+}
+
+/** spec/cluster/disruptions.mu:291 */
+function forget(x: DryRunHoldsWork): void {
+  const { state } = x
+  state.predicted = x.wrote(0, null)
+  state.outstanding = x.wrote(1, emptySet<RoleChange>())
+}
+
+const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfDryRunHolds: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 292, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 293, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 273, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 279, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 282, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 282, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 284, column: 29, text: 'action in actions' },
+  /* 8 */ { kind: 'assign', file, line: 285, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 288, column: 28, text: 'outstanding == {}' },
+]
+
+const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
+  state: [
+    { name: 'predicted', shape: { kind: 'option', of: { kind: 'set', of: RoleChangeShape } }, durable: false },
+    { name: 'outstanding', shape: { kind: 'set', of: RoleChangeShape }, durable: false },
+  ],
+  fresh: freshOfDryRunHolds,
+  react: reactOfDryRunHolds,
+  draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
+}
+
+/** spec/cluster/disruptions.mu:266 */
+export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
+  kind: 'monitor',
+  name: 'DryRunHolds',
+  module: 'cluster/disruptions',
+  hash: 'ea6d56563e8b9e538fc5deca49fbea46b7f7087def50bbf4ef952091e9e40087',
+  config: settingsOfDryRunHolds.fields,
+  phases: [],
+  state: rulesOfDryRunHolds.state,
+  timers: [],
+  receives: [],
+  hears: [PredictedShape, ContactLostShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfDryRunHolds,
+  rules: rulesOfDryRunHolds,
+  configure: (self, given) => configure(settingsOfDryRunHolds, self, given),
+  initial: (context, kept) => firstState(rulesOfDryRunHolds, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfDryRunHolds, context, state, input, watch),
+  quick: quickStep(rulesOfDryRunHolds, copyOfDryRunHolds),
+}

@@ -1,0 +1,248 @@
+// Written by `npm run gen` from spec/cluster/models/dry-run.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, emptyMap, emptySet, indices, pairs, size, union } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Predicted, PredictedShape, type RoleChange, changesRole } from '../../cluster/disruptions.ts'
+import {
+  type Answer,
+  AnswerShape,
+  type Clock,
+  ClockShape,
+  type Cluster,
+  type Planned,
+  PlannedShape,
+} from '../../cluster/messages.ts'
+import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
+import { withOutdatedParameters } from '../../cluster/outcomes.ts'
+import type { Step } from '../../cluster/steps.ts'
+import type { Synapse } from '../../policy/scheduler.ts'
+import { asRecorded, cleanUpResources } from '../../survival/faults.ts'
+import type { Device, Fencer } from '../../survival/fencer.ts'
+import { executePlan, historyAt, maxTransitions, planOf, storeHistory } from '../../survival/reaction.ts'
+import { type Situation, withNodeFlag } from '../../survival/situation.ts'
+
+/**
+ * An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/reaction`).
+ */
+
+const file = 'spec/cluster/models/dry-run.mu'
+const { itemAt, replaceAt, round, valueAt } = partialOps(file)
+
+/** Makes a dry run of a request, and then the request itself. (spec/cluster/models/dry-run.mu:14) */
+export type Preview = Rec & { readonly kind: 'Preview'; readonly wish: Wish }
+
+export const PreviewShape: RecordShape = {
+  kind: 'record',
+  name: 'Preview',
+  tag: true,
+  fields: [{ name: 'wish', shape: WishShape }],
+}
+
+const Fencer$ = maker<Fencer>('levels', 'watchdog', 'priorities')
+const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
+const Clock$ = maker<Clock>('kind', 'now')
+const Predicted$ = maker<Predicted>('kind', 'actions')
+const Command$ = maker<Command>('kind', 'wish')
+
+/**
+ * The state in which a request on the first node leaves the cluster, before the cluster reacts.
+ * (spec/cluster/models/dry-run.mu:17)
+ */
+export function afterRequest(state2: Situation, wish: Wish): Situation {
+  let state3: Situation = state2
+  if (wish === 'Cleanup') {
+    state3 = cleanUpResources(state3, setOf<string>(['web']))
+  } else if (wish === 'Standby') {
+    state3 = alter(state3, {
+      cib: alter(state3.cib, {
+        nodes: replaceAt(
+          state3.cib.nodes,
+          0,
+          withNodeFlag(itemAt(state3.cib.nodes, 0, '20:51'), 'standby', true),
+          '20:16',
+        ),
+      }),
+    })
+  } else {
+    for (const h of indices(state3.cib.nodes).items) {
+      state3 = storeHistory(state3, h, withOutdatedParameters(historyAt(state3, h), setOf<string>(['web'])))
+    }
+  }
+  return state3
+}
+
+/** spec/cluster/models/dry-run.mu:27 */
+export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
+  const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
+  let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
+  let actions: SortedSet<RoleChange> = emptySet<RoleChange>()
+  const limit = maxTransitions(cluster.cib)
+  for (let turn = 0; size(planOf(state2.cib).steps) !== 0; turn++) {
+    round(turn, limit, '31:3')
+    const result = executePlan(
+      state2,
+      planOf(state2.cib),
+      Fencer$({ levels: List.of<List<List<Device>>>(), watchdog: false, priorities: false }),
+    )
+    state2 = result.at
+    for (const command of result.done.items) {
+      matched: {
+        if (command.kind === 'Runs') {
+          const { host: h2, job } = command
+          if (changesRole(job.task)) {
+            actions = union(
+              actions,
+              setOf<RoleChange>(
+                [RoleChange$({ node: valueAt(nodes, h2, '36:49'), resource: job.name, task: job.task })],
+              ),
+            )
+            break matched
+          }
+        }
+        {
+          break matched
+        }
+      }
+    }
+  }
+  return actions
+}
+
+export interface ForecasterConfig {}
+
+export interface ForecasterState {
+  readonly previewed: Wish | null
+  readonly unanswered: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ForecasterGiven = Given<ForecasterConfig>
+type ForecasterReading = Reading<ForecasterConfig, ForecasterState>
+type ForecasterWork = Work<ForecasterConfig, ForecasterState>
+
+/** The state before `start`. */
+function fresh(): ForecasterState {
+  return {
+    previewed: null,
+    unanswered: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ForecasterState): Open<ForecasterState> {
+  return {
+    previewed: state.previewed,
+    unanswered: state.unanswered,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ForecasterWork> {
+  return match<string, Reaction<ForecasterWork>>(name)
+    .with('start', () => () => {})
+    .with('Preview', () => (x, { body }) => onPreview(x, body as Preview))
+    .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('Answer', () => x => onAnswer(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/dry-run.mu:49 */
+function onPreview(x: ForecasterWork, { wish }: Preview): void {
+  const { state } = x
+  if (!x.asked(0, state.previewed === null && !state.unanswered)) return x.refuse(0) // one command at a time
+  state.previewed = x.wrote(1, wish)
+  x.emit(Clock$({ kind: 'Clock', now: 0 }))
+}
+
+/** spec/cluster/models/dry-run.mu:54 */
+function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
+  const { state } = x
+  if (!x.asked(2, state.previewed !== null)) return x.refuse(2) // no dry run waits for an idle cluster
+  const wish = state.previewed
+  if (wish !== null) {
+    if (!x.asked(3, size(transition.synapses) === 0)) return x.refuse(3) // no dry run waits for an idle cluster
+    state.previewed = x.wrote(4, null)
+    state.unanswered = x.wrote(5, true)
+    x.emit(Predicted$({ kind: 'Predicted', actions: predict(cluster, wish) }))
+    x.emit(Command$({ kind: 'Command', wish }))
+  } else {}
+}
+
+/** spec/cluster/models/dry-run.mu:61 */
+function onAnswer(x: ForecasterWork): void {
+  const { state } = x
+  state.unanswered = x.wrote(6, false)
+}
+
+const settings: Settings<ForecasterConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 50, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
+  /* 1 */ { kind: 'assign', file, line: 51, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
+  /* 2 */ { kind: 'when', file, line: 55, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 3 */ { kind: 'when', file, line: 55, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 4 */ { kind: 'assign', file, line: 56, column: 5, text: 'previewed := None', field: 'previewed' },
+  /* 5 */ { kind: 'assign', file, line: 57, column: 5, text: 'unanswered := true', field: 'unanswered' },
+  /* 6 */ { kind: 'assign', file, line: 61, column: 24, text: 'unanswered := false', field: 'unanswered' },
+]
+
+const rules: Rules<ForecasterConfig, ForecasterState> = {
+  state: [
+    { name: 'previewed', shape: { kind: 'option', of: WishShape }, durable: false },
+    { name: 'unanswered', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ForecasterState, Open<ForecasterState>>(before, write),
+}
+
+/**
+ * A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
+ * (spec/cluster/models/dry-run.mu:44)
+ */
+export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
+  hears: Preview | Planned | Answer,
+  emits: Clock | Predicted | Command,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Forecaster',
+  module: 'cluster/models/dry-run',
+  hash: '4715396b7599b05db202a90daf36d15d02288dbfeb2bb1e683961c02fa9e7876',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [PreviewShape, PlannedShape, AnswerShape],
+  sends: [],
+  emits: [ClockShape, PredictedShape, CommandShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

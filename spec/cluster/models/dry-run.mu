@@ -1,0 +1,62 @@
+/// An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/reaction`).
+
+use policy/cib: Cib
+use survival/faults: asRecorded, cleanUpResources, withConfiguration
+use survival/fencer: Fencer
+use survival/reaction: executePlan, historyAt, maxTransitions, planOf, storeHistory
+use survival/situation: ClusterState, withNodeFlag
+use cluster/disruptions: Predicted, RoleChange, changesRole
+use cluster/messages: Clock, Cluster, Planned, RequestAnswered
+use cluster/outcomes: withOutdatedParameters
+use cluster/models/world: Command, OperatorRequest
+
+/// Makes a dry run of a request, and then the request itself.
+signal Preview(wish: OperatorRequest)
+
+/// The state in which a request on the first node leaves the cluster, before the cluster reacts.
+fn afterRequest(inout state: ClusterState, wish: OperatorRequest) {
+  match wish {
+    Cleanup => cleanUpResources(state, { "web" })
+    Standby => state.cib.nodes[0] := withNodeFlag(state.cib.nodes[0], "standby", true)
+    _ => for h in indices(
+      state.cib.nodes
+    ) { storeHistory(state, h, withOutdatedParameters(historyAt(state, h), { "web" })) }
+  }
+}
+
+fn predict(cluster: Cluster, wish: OperatorRequest): set<RoleChange> {
+  let nodes = { h: n for n, h in cluster.hosts }
+  var state = afterRequest(asRecorded(cluster.cib), wish)
+  var actions: set<RoleChange> = {}
+  while planOf(state.cib).steps != {} limit maxTransitions(cluster.cib) {
+    let result = executePlan(state, planOf(state.cib), Fencer(levels: [], watchdog: false, priorities: false))
+    state := result.cluster
+    for command in result.done {
+      if command is RunOperation(h, job) and changesRole(job.task) {
+        actions := actions + { RoleChange(node: nodes[h], resource: job.name, task: job.task) }
+      }
+    }
+  }
+  return actions
+}
+
+/// A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
+machine Forecaster {
+  state {
+    previewed: OperatorRequest? = None
+    unanswered: bool = false
+  }
+  on Preview(wish) {
+    when previewed == None and not unanswered else "one command at a time"
+    previewed := Some(wish)
+    emit Clock(now: 0)
+  }
+  on Planned(transition, cluster) {
+    when previewed is Some(wish) and transition.synapses == [] else "no dry run waits for an idle cluster"
+    previewed := None
+    unanswered := true
+    emit Predicted(actions: predict(cluster, wish))
+    emit Command(wish)
+  }
+  on RequestAnswered { unanswered := false }
+}

@@ -1,0 +1,97 @@
+/// Checks the fifth guarantee (`cluster/disruptions`) on an ordinary day: operators' commands, and resources that fail, recover, or are
+/// stopped and started by hand. The models derived from `ClusterGuarantees` (cluster/models/combined-faults) check it under faults.
+
+use cluster/controller: Controller
+use cluster/disruptions: NoNeedlessDisruption, DryRunHolds
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/messages: Cluster
+use cluster/properties: ActiveOnce
+use cluster/replication: Replicator
+use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
+use cluster/models/cibs: monitored, promotable, sized, withAddress
+use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/dry-run: Forecaster, Preview
+use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Recover, Trials
+
+/// A promotable clone, and an address that starts after its promotion.
+fn database(count: int): Cluster = withAddress(promotable(sized(count), false))
+
+/// A cleanup leaves a healthy primary and its address alone.
+model CleanupOfClone of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: database(2) },
+    Trials { instances: 2 },
+    Console { base: database(2) }
+  }
+  world {
+    operator Command(wish in { Cleanup, Standby }) at { 1 } <= 2
+  }
+  sometimes moves: 2.address
+  expect violated noNeedlessStop
+}
+
+/// An unmanaged resource is stopped and started by hand, and is then managed again.
+model StartedByHand of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: monitored(sized(1)) },
+    Console { base: monitored(sized(1)) }
+  }
+  world {
+    operator Command(wish in { Unmanage, Resume }) at members <= 2
+    operator Die at members <= 1
+    operator Recover at members <= 1
+  }
+  sometimes keepsRunning: 1.idle and 1.active and 1.own.failures != [] and Resume in 1.acknowledged
+  expect violated noNeedlessStop
+}
+
+/// The parameters change in maintenance mode, and are changed back.
+model ChangedBack of ClusterGuarantees {
+  nodes members: 1 { RoomPort { room: 2, quorum: 1 }, Controller { initial: sized(1) }, Console { base: sized(1) } }
+  world {
+    operator Command(wish in { Maintain, RedefineInMaintenance, Restore }) at members <= 3
+  }
+  sometimes restored: 1.idle and 1.acknowledged == { RedefineInMaintenance, Restore }
+  expect violated noNeedlessStop
+}
+
+/// A daemon is restarted, and rejoins while the device is still fencing its node.
+model FencedOnce of ClusterGuarantees {
+  nodes members { RoomPort { slow: true, lagging: true } }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Kill at { 1 } <= 1
+  }
+  within rings: forall o in room: o.highest <= 7
+  expect violated fencedOnce
+}
+
+stack Previewing = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
+  Console, Forecaster
+
+/// Each command does what its dry run said, also after an operation has failed.
+model DryRuns of ClusterGuarantees {
+  nodes members: 2 of Previewing {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: database(2) },
+    Trials { instances: 2 },
+    Console { base: database(2) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator Preview(wish in { Cleanup, Standby, Redefine }) at { 1 } <= 2
+    operator Fail at { 2 } <= 1
+    gone after DaemonExited
+  }
+  monitors ActiveOnce, NoNeedlessDisruption, DryRunHolds
+  always allAsPredicted:
+    (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
+  sometimes predicts: DryRunHolds.outstanding != {}
+  expect violated onlyAsPredicted
+}
