@@ -138,7 +138,13 @@ export type RoleChange = Rec & { readonly node: NodeId; readonly resource: strin
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:264) */
+/**
+ * Something else than the change has happened: a fault, another command, or a new promotion score.
+ * (spec/cluster/disruptions.mu:264)
+ */
+export type Interfered = Rec & { readonly kind: 'Interfered' }
+
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:266) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -219,6 +225,8 @@ export const PredictedShape: RecordShape = {
   tag: true,
   fields: [{ name: 'actions', shape: { kind: 'set', of: RoleChangeShape } }],
 }
+
+export const InterferedShape: RecordShape = { kind: 'record', name: 'Interfered', tag: true, fields: [] }
 
 export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'ChangeCompleted', tag: true, fields: [] }
 
@@ -756,7 +764,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4066806cfe1679b00128c0ab33ea57d822b25acbccdbdc8052c5c244bdc9b711',
+  hash: 'be2ea1d4ab8a87544d1056f9e23a19ce9c2735d6634c5a3c429546ee865a10c8',
   config: settingsOfNoNeedlessDisruption.fields,
   phases: [],
   state: rulesOfNoNeedlessDisruption.state,
@@ -823,32 +831,38 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .with('start', () => () => {})
     .with('Predicted', () => (x, { body, at }) => onPredicted(x, body as Predicted, at))
     .with('ContactLost', () => (x, { at }) => onContactLostOfDryRunHolds(x, at))
+    .with('Interfered', () => (x, { at }) => onInterfered(x, at))
     .with('ConditionChanged', () => (x, { body, at }) => onConditionChangedOfDryRunHolds(x, body as ConditionChanged, at))
     .with('Execute', () => (x, { body, at }) => onExecuteOfDryRunHolds(x, body as Execute, at))
     .with('ChangeCompleted', () => (x, { at }) => onChangeCompleted(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:272 */
+/** spec/cluster/disruptions.mu:274 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:277) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:279) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:278 */
+/** spec/cluster/disruptions.mu:280 */
+function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
+  forget(x)
+}
+
+/** spec/cluster/disruptions.mu:281 */
 function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:281 */
+/** spec/cluster/disruptions.mu:284 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
@@ -861,14 +875,14 @@ function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: Node
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:287 */
+/** spec/cluster/disruptions.mu:290 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:291 */
+/** spec/cluster/disruptions.mu:294 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -882,16 +896,16 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 292, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 293, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 273, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 279, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 282, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 282, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 284, column: 29, text: 'action in actions' },
-  /* 8 */ { kind: 'assign', file, line: 285, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 288, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 295, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 296, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 275, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 276, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 282, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 285, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 285, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 287, column: 29, text: 'action in actions' },
+  /* 8 */ { kind: 'assign', file, line: 288, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 291, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -904,18 +918,18 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:266 */
+/** spec/cluster/disruptions.mu:268 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/disruptions',
-  hash: 'ea6d56563e8b9e538fc5deca49fbea46b7f7087def50bbf4ef952091e9e40087',
+  hash: '5db177fd385cee36cf85d44b16ac6055ccf80a56f29d66b25fe3c2ac5c3b3c69',
   config: settingsOfDryRunHolds.fields,
   phases: [],
   state: rulesOfDryRunHolds.state,
   timers: [],
   receives: [],
-  hears: [PredictedShape, ContactLostShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
+  hears: [PredictedShape, ContactLostShape, InterferedShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
   sends: [],
   emits: [],
   sites: sitesOfDryRunHolds,

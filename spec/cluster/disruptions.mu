@@ -260,6 +260,8 @@ fn changesRole(task: text): bool = task in { "start", "stop", "promote", "demote
 
 /// A dry run has predicted these actions, and the change is about to be made.
 signal Predicted(actions: set<RoleChange>)
+/// Something else than the change has happened: a fault, another command, or a new promotion score.
+signal Interfered
 /// The cluster is idle again after the change.
 signal ChangeCompleted
 
@@ -275,6 +277,7 @@ monitor DryRunHolds {
   }
   /// A fault ends the comparison.
   on ContactLost at node { forget() }
+  on Interfered at node { forget() }
   on ConditionChanged(condition) at node {
     if condition == None { forget() }
   }

@@ -1,3 +1,4 @@
+import { predict } from '../../../src/cli/cluster/predict.ts'
 import { counterexampleLines, tallyText } from '../../../src/report/cluster-simulation.ts'
 import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
@@ -15,6 +16,7 @@ export async function simulation(): Promise<SuiteResult> {
   const end = performance.now() + (MUSTER_NIGHTLY || MUSTER_RUNS ? Number.POSITIVE_INFINITY : 60_000)
   const { found, ...tally } = await simulateClusters({
     spec: await shippedSpec(),
+    predict,
     seed,
     runs: Number(MUSTER_RUNS ?? seedsPerRange),
     accepts: setup => MUSTER_SITES !== '2' || setup.booth !== undefined,

@@ -230,7 +230,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '4715396b7599b05db202a90daf36d15d02288dbfeb2bb1e683961c02fa9e7876',
+  hash: '3add86dade373cd573d2f63d82415c22583f0978dcb2ecb2d8fd61d9d3a77038',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '069685e64491f063c51839283c459589e93eb0d68f34e8b112460cd58b6c169c',
+  hash: '7afcb498e93506e5850b088a10515007e8bdb5797ae4a83462f8734b6ca645e6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '2d8341caa7900294adae8284f8e3df0e70b040ad6ed80455156ad70fbbbe740a',
+  hash: '8d48b944fa0f8e12a4bbb8c438ff7cbc93d87a7c74afc0316d68833a781b1c9f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3dcc6f515acecd02331cddddec678dd46256d069359b4ccf97d40f4926cd3332',
+  hash: '49fd95753b661825e634271ecb1fc8dc8136f03765dd2eca58fe605e8879e324',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '6cdc3ef158f08778afa9646c0ef84639102b0de33fea7378fc4d0067c01014bb',
+  hash: '32ecdf5b4335e3d7608c4d30e5f5aa43e0047c5a4054663a28e262df0fe252f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '9c3ba049be9cca7b7dea077e7bf3d457ba1fd50ead1d6c8b7be5ee1cb86d6282',
+  hash: 'd90d957ca399cc289f0f85cc54f8ec75d1d99077a3d735f22cd731fa08654e33',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'eac5233ebc532a9fb025d8058b0ce75b3332d3c1cb2a4e54def658652f5cef5a',
+  hash: '91506993037f51b5b5435e27a1ae797a13edd97659443f0a711cb737d99d299e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -9,6 +9,7 @@ import { type Campaign, drawTrial, simulateClusters } from '../../simulate/clust
 import { mutatedSpec, shippedSpec, simulatedMutants } from '../../simulate/cluster/spec.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
 import type { ClusterOptions } from './cluster.ts'
+import { predict } from './predict.ts'
 
 interface SimulateOptions extends Partial<ClusterOptions> {
   readonly runs?: number
@@ -35,7 +36,14 @@ async function simulate(options: SimulateOptions): Promise<number> {
   if (live) throw new ConfigurationError(`--${live} cannot be combined with --simulate`)
   if (runs < 1) throw new ConfigurationError('--runs must be at least 1')
   if (duration > longestDuration) throw new ConfigurationError(`--duration must be at most ${longestDuration}`)
-  const campaign = { seed, runs, duration: 1000 * duration, setup: await setupOf(options), spec: await specOf(options) }
+  const campaign = {
+    seed,
+    runs,
+    predict,
+    duration: 1000 * duration,
+    setup: await setupOf(options),
+    spec: await specOf(options),
+  }
   const result = await simulateClusters(campaign)
   const { found } = result
   const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)

@@ -32,7 +32,7 @@ function run(
   world: World,
   process: Process,
   control: RunControl,
-  { recurring, faultyResource, isStop, isProbe = false, steps }: Behaviour,
+  { recurring, faultyResource, instance, isStop, isProbe = false, steps, interrupted }: Behaviour,
 ): Promise<Outcome> {
   const { machine } = process
   const { clock } = control.system
@@ -44,11 +44,12 @@ function run(
     }
     const timeout = control.until - clock.now()
     const kill = (): void => end({ kind: 'killed', by: 'SIGKILL' })
-    const agent: RunningAgent = { recurring, faultyResource, isProbe, timeout, kill }
+    const agent: RunningAgent = { recurring, faultyResource, instance, isProbe, timeout, kill }
     const cancelTimeout = clock.after(timeout, () => end({ kind: 'timed out', stuck: false }))
 
     function end(outcome: Outcome): void {
       if (!machine.agents.delete(agent)) return
+      if (outcome.kind !== 'exited' && machine.on) interrupted?.(outcome.kind === 'timed out')
       if (!recurring) machine.busyAt = world.clock.now()
       cancelTimeout()
       control.signal.removeEventListener('abort', cancel)
@@ -58,9 +59,12 @@ function run(
       if (!machine.agents.has(agent)) return
       const { done, value } = steps.next()
       if (done) end({ kind: 'exited', output: '', errors: '', ...value })
-      else world.clock.at(world.clock.now() + value, proceed)
+      else if (typeof value === 'number') world.clock.at(world.clock.now() + value, proceed)
+      else void value.then(proceed, proceed)
     }
 
+    if (instance !== undefined && [...machine.agents].some(one => one.instance === instance))
+      violate(world, 'oneAtATime', `${machine.name} runs two operations of ${instance} at once`)
     machine.agents.add(agent)
     control.signal.addEventListener('abort', cancel)
     world.clock.at(world.clock.now() + machine.r.between(1, 10), proceed)

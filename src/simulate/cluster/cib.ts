@@ -14,6 +14,8 @@ export interface CibFacts {
   readonly tickets: readonly string[]
   /** Nodes have to unfence themselves before they start anything. */
   readonly unfences: boolean
+  /** `no-quorum-policy` is `ignore`. */
+  readonly ignoresQuorum: boolean
   /** The longest interval of a monitor, in milliseconds. */
   readonly longestInterval: number
 }
@@ -26,6 +28,9 @@ interface Primitive {
   readonly promotedMax: number
   /** Whether the primitive has a recurring monitor for each of its roles. */
   readonly monitored: boolean
+  readonly promotable: boolean
+  readonly notifies: boolean
+  readonly migrates: boolean
 }
 
 export function factsOf(site: SiteSetup): CibFacts {
@@ -46,6 +51,9 @@ export function factsOf(site: SiteSetup): CibFacts {
       top: top.name,
       cloneMax: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
       promotedMax: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
+      promotable: meta.get('promotable')?.truth === true,
+      notifies: top.sort === 'Clone' && meta.get('notify')?.truth === true,
+      migrates: merged(entry.meta, emptyContext).get('allow-migrate')?.truth === true,
       monitored:
         monitors.some(one => one.role !== promoted) &&
         (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
@@ -54,13 +62,15 @@ export function factsOf(site: SiteSetup): CibFacts {
   const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
   const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
-  return { root, unfences, primitives, tickets: [...tickets], longestInterval }
+  const ignoresQuorum = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text === 'ignore'
+  return { root, unfences, ignoresQuorum, primitives, tickets: [...tickets], longestInterval }
 }
 
 /** This string occurs in a CIB in which the operator has put a node or a resource into maintenance. */
 export const maintenanceMark = 'simulated-maintenance'
 
-export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete'] as const
+/** Each edit replaces the previous one, so `undo` restores the initial resources. */
+export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete', 'undo'] as const
 
 /** One version of the CIB, described by its differences from the initial CIB. */
 export interface Version {
@@ -89,7 +99,10 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
       return [tag('rsc_location', { id, rsc: top, node: edit.node, score: 'INFINITY' })]
     if (name !== 'primitive' || attributes.id !== edit?.resource) return []
     if (edit?.how === 'disable') return [pairs('meta_attributes', id, { 'target-role': 'Stopped' })]
-    return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { simulated: id })] : []
+    // `spec/cluster/disruptions.mu` recognises the configured parameters by this label.
+    const label = pairs('meta_attributes', id, { definition: serial })
+    if (edit?.how === 'reconfigure') return [pairs('instance_attributes', id, { simulated: id }), label]
+    return edit?.how === 'change-agent' ? [label] : []
   }
   function isKept(child: Tag, parent: string): boolean {
     if (parent === 'cluster_property_set') return child.attributes.name !== 'maintenance-mode'

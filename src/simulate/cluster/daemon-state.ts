@@ -12,11 +12,19 @@ import { isRunning, type Machine, type Site } from './world.ts'
 
 /* These functions read the daemons' own state. The simulation never uses them to learn where a resource runs. */
 
-export function clusterAt(machine: Machine): Cluster | undefined {
+function controllerAt(machine: Machine): ControllerState | undefined {
   const host = machine.processes.get('node')?.host
   const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
-  const controller = host?.state()[at] as ControllerState | undefined
+  return host?.state()[at] as ControllerState | undefined
+}
+
+export function clusterAt(machine: Machine): Cluster | undefined {
+  const controller = controllerAt(machine)
   return controller && withTransientAttributes(controller.replica.cluster, controller.attributes)
+}
+
+export function membersAt(machine: Machine): ControllerState['members'] | undefined {
+  return controllerAt(machine)?.members
 }
 
 /** Caches the result of `inMaintenance` for the latest CIB of each machine. */
@@ -51,6 +59,13 @@ export function attributesWritten({ processes, nodeid }: Machine): boolean {
   const current = machineState(host.node, host.state(), 'Attributes')?.table.get(nodeid) ?? []
   const seen = machineState(host.node, host.state(), 'Controller')?.attributes.get(nodeid)
   return [...current].every(([name, one]) => seen?.get(name)?.exact === (one.private ? undefined : one.current?.exact))
+}
+
+/** The transient promotion score that this node has for itself. */
+export function scoreAt({ processes, nodeid }: Machine, resource: string): string | null {
+  const host = processes.get('node')?.host
+  const table = host && machineState(host.node, host.state(), 'Attributes')?.table
+  return table?.get(nodeid)?.get(`master-${resource}`)?.current?.exact ?? null
 }
 
 /** The ticket's status at this site's member, if the member and a node both run on one machine. */

@@ -41,9 +41,10 @@ export function createDisk(r: Random, now: () => number, faults: DiskFaults): Di
       throw full ? failure('ENOSPC', 'no space left on device') : failure('EIO', 'i/o error, fsync')
     },
     append: (file, text) => {
-      const failed = faults.full() || (faults.fsyncFails() && r.chance(0.5))
+      const full = faults.full()
+      const failed = full || (faults.fsyncFails() && r.chance(0.5))
       cached.set(file, read(file) + (failed ? torn(text) : text))
-      if (failed) throw failure('EIO', 'i/o error, fsync')
+      if (failed) throw full ? failure('ENOSPC', 'no space left on device') : failure('EIO', 'i/o error, fsync')
     },
     rename: (from, to) => {
       cached.set(to, read(from))

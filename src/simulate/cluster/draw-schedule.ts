@@ -1,7 +1,8 @@
 import type { Random } from '../../core/random.ts'
 import { type CibFacts, edits } from './cib.ts'
-import { drawDrains, drawSiteFaults } from './draw-site-faults.ts'
-import { type Fault, isDaemonFault, type Kind, kinds, type Trigger, triggers } from './schedule.ts'
+import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
+import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
+import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, satelliteName } from './setup.ts'
 
 /** Sets of fault kinds that interact. A seed's swarm consists of most of one set and a random subset of all kinds. */
@@ -19,38 +20,62 @@ const ticketMixes: readonly (readonly Kind[])[] = [
   ['one-way-cut', 'partition', 'state-lost', 'kill', 'grant'],
   ['partition', 'agent-hangs', 'replace', 'resource-dies'],
 ]
+const commonTriggers: readonly Trigger[] = ['Regular', 'Serving', 'Execute', 'Shoot', 'Revised']
 const actions = ['probe', 'probe', 'start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote']
 
 /** The possible targets of the faults at one site. */
-interface Targets {
-  /** `sites` has the machine names of every site, and `names` those of the targeted site. */
+interface Targets extends Stage {
+  /** The machine names of every site. */
   readonly sites: readonly (readonly string[])[]
-  readonly names: readonly string[]
-  readonly facts: CibFacts
   /** About half of the faults target this machine, so that their effects combine. */
   readonly victim: string
 }
 
-/** Swarm testing: each seed uses a few kinds often, which reaches states that a mix of all kinds hardly does. */
+/** Draws an ordinary day, a few episodes, or a swarm of faults. */
 export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[], duration: number): Fault[] {
   const sites = setup.sites.map(namesIn)
   const targets = sites.map(
     (names, i): Targets => ({ sites, names, facts: facts[i] as CibFacts, victim: r.pick(names) }),
   )
   const main = targets[0] as Targets
+  const on = main.names.slice(0, 1)
+  const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
+  // A user's cluster has an ordinary day in some of its seeds.
+  if (setup.ordinaryDay ?? r.chance(0.2)) faults.push(...drawDay(r, main, 1.5 * duration))
+  else if (!setup.satellites && r.chance(0.6)) faults.push(...drawEpisodes(r, setup, main, duration))
+  else faults.push(...drawSwarm(r, setup, targets, duration))
+  return admissible(setup, faults)
+}
+
+/** Sorts faults by time, and drops those that the checks cannot follow. */
+export function admissible(setup: Setup, faults: readonly Fault[]): Fault[] {
+  return faults.filter(one => one.at >= 0 && !editsReplicated(setup, one)).sort((a, b) => a.at - b.at)
+}
+
+function drawEpisodes(r: Random, setup: Setup, main: Targets, duration: number): Fault[] {
+  const faults: Fault[] = []
+  for (let [at, left] = [r.between(6000, 12_000), r.between(1, 4)]; left > 0 && at < duration; left--) {
+    faults.push(...(setup.booth ? drawSiteEpisode(r, at + 8000, setup) : drawEpisode(r, at, main)))
+    at += r.between(0, r.pick([5000, 25_000]))
+    if (setup.booth) left--
+  }
+  return faults
+}
+
+/** Swarm testing: each seed uses a few kinds often, which reaches states that a mix of all kinds hardly does. */
+function drawSwarm(r: Random, setup: Setup, targets: readonly Targets[], duration: number): Fault[] {
+  const main = targets[0] as Targets
   const share = r.pick([0, 0, 0.1, 0.4])
   const mix = r.pick(setup.booth ? ticketMixes : mixes).filter((_, i) => i === 0 || r.chance(0.7))
   const swarm = [...mix, ...kinds.filter(() => r.chance(share))]
-  const on = main.names.slice(0, 1)
-  const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
-  faults.push(...drawBackground(r, main, duration))
+  const faults = drawBackground(r, main, duration)
   // Short gaps interrupt the recovery from the previous fault. Long gaps let it complete.
   const longGap = r.pick([12_000, 25_000, 50_000])
   const gap = (): number => r.between(0, r.pick([20, 1000, 5000, longGap, longGap]))
   const triggered = r.pick([0, 0.2, 0.5])
   for (let at = r.between(r.pick([0, 8000, 8000]), 15_000); at < duration; at += gap()) {
     const drawn = drawFault(r, at, r.pick(swarm), r.chance(0.6) ? main : r.pick(targets))
-    const when = r.chance(triggered) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
+    const when = r.chance(triggered) && { when: r.pick(commonTriggers) }
     faults.push(...drawn.map(one => ({ ...one, ...when })))
   }
   for (const fault of [...faults])
@@ -59,7 +84,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawSatellites(r.fork(2), setup, duration))
   faults.push(...drawOnRemotes(r.fork(3), setup, main, duration))
   faults.push(...drawSiteFaults(r.fork(4), setup, duration), ...drawDrains(r.fork(5), setup, duration))
-  return faults.filter(one => !editsReplicated(setup, one)).sort((a, b) => a.at - b.at)
+  return faults
 }
 
 /** The checks of CIB changes follow each site's own versions, so only `edit` may change a replicated resource. */
@@ -75,7 +100,7 @@ function drawOnRemotes(r: Random, { satellites }: Setup, main: Targets, duration
   const faults: Fault[] = []
   for (let at = r.between(3000, 20_000); names.length > 0 && at < duration; at += r.between(0, 20_000)) {
     const kind = r.pick(['agent-slow', 'agent-fails', 'agent-hangs', 'resource-dies', 'standby', 'kill'] as const)
-    const when = r.chance(0.3) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
+    const when = r.chance(0.3) && { when: r.pick(commonTriggers) }
     faults.push(...drawFault(r, at, kind, { ...main, names, victim: r.pick(names) }).map(one => ({ ...one, ...when })))
   }
   return faults

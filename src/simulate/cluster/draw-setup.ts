@@ -42,23 +42,41 @@ export function drawSetup(r: Random): Setup {
   const [floating, secure, bidding, withHandler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
   const [manual, replicated] = [has(0.12), has(0.2)]
   const [tls, bids, handler] = [secure || replicated, bidding && !manual, withHandler && !manual]
+  const ordinaryDay = !geo && r.chance(0.3)
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
-  const satellites = geo ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
+  const satellites = geo || ordinaryDay ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
   const sites = sizes.map((size, i) => {
     const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
-    const conf = drawConf(r, names, i + 1, geo)
-    const ticketing = { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) }
+    const conf = drawConf(r, names, i + 1, geo ? 1500 : r.pick(ordinaryDay ? [3000, 8000, 15_000] : [1000, 3000, 3000]))
+    const ticketing = {
+      geo,
+      ordinaryDay,
+      dependents,
+      lossPolicy,
+      floating,
+      unowned,
+      ...(replicated && { shared: r.fork(7) }),
+    }
     return drawSite(r, names, conf, ticketing, remotes)
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
-  const features = Object.entries({ floating, tls, bids, handler, unowned, manual, replicated, satellites }).flatMap(
-    ([name, on]) => (on ? [name] : []),
-  )
+  const features = Object.entries({
+    'ordinary day': ordinaryDay,
+    floating,
+    tls,
+    bids,
+    handler,
+    unowned,
+    manual,
+    replicated,
+    satellites,
+  }).flatMap(([name, on]) => (on ? [name] : []))
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
   return {
     sites,
     summary,
+    ordinaryDay,
     ...(satellites && { satellites }),
     ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
   }
@@ -81,14 +99,14 @@ function drawBans(r: Random, ids: readonly string[], remotes: readonly string[])
     )
 }
 
-function drawConf(r: Random, names: readonly string[], site: number, geo: boolean): CorosyncConf {
+function drawConf(r: Random, names: readonly string[], site: number, timeout: number): CorosyncConf {
   const section = (name: string, ...lines: string[]): string => [`${name} {`, ...lines, '}\n'].join('\n')
   const nodes = names.map((name, i) =>
     section('node', `name: ${name}`, `nodeid: ${i + 1}`, `ring0_addr: 10.0.${site}.${i + 1}`),
   )
   // Most seeds hold an idle token early, because its rotations are the most expensive part of a run.
   const idling = r.chance(0.9) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
-  const token = [`token: ${geo ? 1500 : r.pick([1000, 3000, 3000])}`, 'token_coefficient: 0']
+  const token = [`token: ${timeout}`, 'token_coefficient: 0']
   const pair = names.length === 2 && r.chance(0.9) ? ['two_node: 1', `wait_for_all: ${r.between(0, 1)}`] : []
   const text =
     section('totem', 'version: 2', 'transport: udpu', ...token, ...idling) +
@@ -99,6 +117,7 @@ function drawConf(r: Random, names: readonly string[], site: number, geo: boolea
 
 interface TicketSetup {
   readonly geo: boolean
+  readonly ordinaryDay: boolean
   readonly dependents: Dependents
   readonly lossPolicy: string
   readonly floating: boolean
@@ -168,12 +187,18 @@ function registryResources({ floating, unowned }: TicketSetup): Tag[] {
   )
 }
 
-function drawResources(r: Random, size: number, { geo, dependents }: TicketSetup, transientScores: boolean): Tag[] {
+function drawResources(
+  r: Random,
+  size: number,
+  { geo, ordinaryDay, dependents }: TicketSetup,
+  transientScores: boolean,
+): Tag[] {
   const stopTimeouts = geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
       ...(id === 'db' && transientScores ? [pairs('instance_attributes', id, { sets_score: 'true' })] : []),
+      ...(!geo && r.chance(0.3) ? [pairs('instance_attributes', `${id}-state`, { sets_attribute: 'true' })] : []),
       ...(roles.length === 1 && r.chance(0.4)
         ? [pairs('meta_attributes', `${id}-live`, { 'allow-migrate': 'true' })]
         : []),
@@ -200,7 +225,7 @@ function drawResources(r: Random, size: number, { geo, dependents }: TicketSetup
     clone('db', true),
   ]
   const chosen = [
-    ...candidates.filter(() => r.chance(geo ? 0.2 : 0.4)),
+    ...candidates.filter(() => r.chance(geo ? 0.25 : ordinaryDay ? 0.6 : 0.45)),
     ...[...dependents].map(([id, role]) => (role === 'Promoted' ? clone(id, true) : primitive(id))),
   ]
   return chosen.length > 0 ? chosen : [r.pick(candidates)]
@@ -213,7 +238,8 @@ function drawConstraints(r: Random, names: readonly string[], ids: readonly stri
   const free = ids.filter(id => !id.startsWith('shop'))
   for (const rsc of ids) if (r.chance(0.4)) add('rsc_location', { rsc, node: r.pick(names), score: r.pick([50, 500]) })
   for (const [i, rsc] of free.entries()) {
-    const first = free[i + 1]
+    // On an ordinary day, resources often depend directly on the last one, which may be the promotable clone.
+    const first = free[ticketing.ordinaryDay && i + 1 < free.length && r.chance(0.5) ? free.length - 1 : i + 1]
     if (first === undefined) break
     const promoted = first === 'db-clone' && !rsc.endsWith('clone')
     const drawn = r.pick(['INFINITY', 'INFINITY', '-INFINITY', '50'])

@@ -68,6 +68,72 @@ const changeReplicated: Sequence = (r, at, { primary }) => {
   ]
 }
 
+/** The owner has to give up the ticket, while an action is slow or fails. Its nodes, or a member that then forgets its state, may restart. */
+const slowHandover: Sequence = (r, at, { primary, backup }) => {
+  const owner = member(primary)
+  const long = { ms: r.between(40_000, 70_000) }
+  const hindrance = r.pick<Pick<Fault, 'kind' | 'action'>>([
+    { kind: 'agent-slow', action: 'stop' },
+    { kind: 'agent-slow', action: 'stop' },
+    { kind: 'agent-fails', action: 'demote' },
+  ])
+  const cause = r.pick<Fault[]>([
+    [{ at, kind: 'sigterm', unit: 'booth', on: owner, ...long }],
+    [{ at, kind: r.pick(['kill', 'state-lost']), unit: 'booth', on: owner, ms: r.pick([500, long.ms]) }],
+    [{ at, kind: 'partition', on: primary, ms: r.pick([r.between(8000, 20_000), long.ms]) }],
+    [{ at, kind: 'power-off', on: owner, ...long }],
+    [
+      { at, kind: 'revoke', on: owner, subject: 'shop', ms: 0 },
+      { at: at + r.between(500, 25_000), kind: 'grant', on: member(backup), subject: 'shop', ms: 0 },
+    ],
+  ])
+  const restart: Fault = { at: at + r.between(0, 12_000), kind: 'kill', unit: 'node', on: primary, ms: 500 }
+  return [{ ...hindrance, at: at - 1, on: primary, ms: 40_000 }, ...cause, ...(r.chance(0.2) ? [restart] : [])]
+}
+
+/** A site is cut off while a resource that does not depend on the ticket is stuck in an action. */
+const cutWhileStuck: Sequence = (r, at, { primary }) => {
+  const subject = r.pick(['mail', 'web', 'worker'])
+  return [
+    { at: at - 1, kind: 'agent-hangs', action: r.pick(['stop', 'start']), subject, on: primary, ms: 5000 },
+    { at, kind: 'replace', action: 'reconfigure', subject, on: member(primary), ms: 0 },
+    { at: at + r.between(100, 2000), kind: 'partition', on: primary, ms: r.between(40_000, 60_000) },
+    ...(r.chance(0.3) ? [{ at: at + 3000, kind: 'kill', unit: 'node', on: [r.pick(primary)], ms: 500 } as const] : []),
+  ]
+}
+
+/** The sites lose each other, but not the arbitrator. A member restarts, perhaps without its state, and the backup is asked to take over. */
+const rivalGrant: Sequence = (r, at, { primary, backup }) => {
+  const [owner = '', rival = ''] = [...member(primary), ...member(backup)]
+  const ms = r.between(35_000, 60_000)
+  const cut = (from: string, to: string, after = 0): Fault => ({
+    at: at + after,
+    kind: 'one-way-cut',
+    on: [from, to],
+    ms,
+  })
+  const restarted = at + r.between(0, 15_000)
+  const on = [r.pick([arbitrator, arbitrator, owner, rival])]
+  return [
+    ...[cut(owner, rival), cut(rival, owner)],
+    ...(r.chance(0.5)
+      ? [r.pick([cut(owner, arbitrator, restarted - at), cut(arbitrator, owner, restarted - at)])]
+      : []),
+    { at: restarted, kind: r.pick(['kill', 'state-lost']), unit: 'booth', on, ms: 500 },
+    { at: restarted + r.between(600, 12_000), kind: 'grant', on: [rival], subject: 'shop', ms: 0 },
+  ]
+}
+
+/** Draws one sequence for two sites, of which the first has been granted the ticket. */
+export function drawSiteEpisode(r: Random, at: number, { sites }: Setup): Fault[] {
+  const [primary = [], backup = []] = sites.map(namesIn)
+  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, rivalGrant, rivalGrant]
+  return r.pick([...handovers, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])(r, at, {
+    primary,
+    backup,
+  })
+}
+
 export function drawSiteFaults(r: Random, { booth, sites }: Setup, duration: number): Fault[] {
   if (!booth) return []
   const [first = [], second = []] = sites.map(namesIn)

@@ -1,10 +1,14 @@
+import type { Execute } from '../../../gen/cluster/messages.ts'
+import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
+import { doubt } from './conditions.ts'
 import type { Operator } from './operator.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
 import {
   endProcess,
   folders,
+  type Instance,
   type Machine,
   memberOf,
   type Process,
@@ -16,17 +20,39 @@ import {
 /** A fault whose trigger does not come within this time begins without it. */
 const triggerTimeout = 15_000
 
-/** Calls `begin` for each fault when it is due. */
-export function whenDue({ clock, observers }: World, faults: readonly Fault[], begin: (fault: Fault) => void): void {
+/** Calls `begin` for each fault when it is due, with the machine that it is aimed at. */
+export function whenDue(world: World, faults: readonly Fault[], begin: (fault: Fault) => void): void {
+  const { clock, observers } = world
   const armed = new Set<Fault>()
   for (const fault of faults) {
     clock.at(fault.at, () => armed.add(fault))
-    clock.at(fault.at + (fault.when ? triggerTimeout : 0), () => armed.delete(fault) && begin(fault))
+    clock.at(fault.at + (fault.when ? triggerTimeout : 0), () => armed.delete(fault) && begin(aimed(world, fault)))
   }
-  const fire = (kind: string): void => {
-    for (const fault of armed) if (fault.when === kind && armed.delete(fault)) clock.at(clock.now(), () => begin(fault))
+  function fire(machine: Machine, kind: string, signal: Named): void {
+    const { job } = signal as Partial<Execute>
+    const task = job?.task === 'monitor' && job.interval === 0 ? 'probe' : job?.task
+    for (const fault of armed)
+      if ((fault.when === kind || fault.when === task) && fault.when && armed.delete(fault))
+        clock.at(clock.now(), () => begin(aimed(world, fault, machine)))
   }
-  observers.push({ handlerFor: (_, kind) => (kind in triggers ? () => fire(kind) : undefined) })
+  observers.push({
+    handlerFor: ({ machine }, kind) => (kind in triggers ? signal => fire(machine, kind, signal) : undefined),
+  })
+}
+
+function aimed(world: World, { aim, ...fault }: Fault, emitter?: Machine): Fault {
+  const given = world.machines.find(one => one.name === fault.on[0])
+  if (!aim || !given?.site) return fault
+  const held = (one: Machine): Instance | undefined => one.resources.get(fault.subject ?? '')
+  const tests = {
+    emitter: [(one: Machine) => one === emitter],
+    peer: [(one: Machine) => one !== emitter],
+    // Half of the faults prefer the promoted instance of a clone.
+    holder: [(one: Machine) => held(one)?.promoted && given.index % 2 === 0, held],
+  }[aim]
+  const candidates = [given, ...given.site.machines]
+  const [found = given] = tests.flatMap(test => candidates.filter(test))
+  return { ...fault, on: [found.name] }
 }
 
 /** Begins a fault and returns a function that ends it. Many kinds act only through `world.faults`, which disks, clocks and agents read. */
@@ -80,8 +106,15 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       if (process) whenRunning(process, () => steer(steering))
       return () => process && whenRunning(process, () => steer(rec({ kind: 'UndrainParent', parent: machine.nodeid })))
     }
-    case 'resource-dies':
+    case 'resource-dies': {
+      const instance = machine.resources.get(subject)
+      if (!instance) return undefined
+      const isActedOn = [...machine.agents].some(one => !one.recurring)
+      if (fault.ms && !instance.failed && !isActedOn)
+        machine.revivals.set(subject, { at: world.clock.now() + fault.ms, instance })
+      doubt(world, machine, subject, 'monitor')
       return void setInstance(world, machine, subject, undefined)
+    }
     default:
       return operator.command(fault, machine)
   }
@@ -90,6 +123,7 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
 function resume({ clock }: World, process: Process): void {
   for (const action of process.stopped ?? []) clock.at(clock.now(), () => whenRunning(process, action))
   process.stopped = undefined
+  process.machine.resumedAt = clock.now()
 }
 
 function applyNetworkFaults({ net, faults, machines }: World): void {

@@ -1,6 +1,8 @@
 import type { Json } from '../../trace/values.ts'
 import { editedCib, type Version } from './cib.ts'
 import { ticketAt } from './daemon-state.ts'
+import type { DryRuns } from './dry-runs.ts'
+import { createMarks } from './marks.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
@@ -19,6 +21,8 @@ export interface Operator {
   /** Whether a member has confirmed a grant that was sent after the last revoke. */
   readonly granted: () => boolean
   readonly waiting: () => boolean
+  /** Checks what has become of transient attributes. To be called when the cluster is idle. */
+  readonly checkMarks: () => void
   /** Whether a restart of a resource was sent to this site. */
   readonly restartedAt: (site: Site) => boolean
 }
@@ -29,7 +33,7 @@ interface Replacement extends Version {
   acknowledged?: number
 }
 
-export function createOperator(world: World): Operator {
+export function createOperator(world: World, dryRuns: DryRuns): Operator {
   const { clock } = world
   const replacements = world.sites.map(
     (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
@@ -40,7 +44,14 @@ export function createOperator(world: World): Operator {
   let manualOwner: Machine | undefined
   let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
 
+  const marks = createMarks(world, (machine, label, body) => attempt(machine, 'node', label, body))
+
   async function submit(machine: Machine, unit: Unit, label: string, body: object): Promise<Json | undefined> {
+    const answer = await attempt(machine, unit, label, body)
+    return answer instanceof Error ? undefined : answer
+  }
+
+  async function attempt(machine: Machine, unit: Unit, label: string, body: object): Promise<Json | Error> {
     // Any node of the cluster will do.
     const at =
       unit === 'node' && (!isRunning(machine, unit) || world.satellites.includes(machine))
@@ -50,11 +61,12 @@ export function createOperator(world: World): Operator {
           : machine
     pending++
     try {
-      const answer = await request(world, at, unit, body)
-      world.log('operator', `${label} on ${at.name}: ${JSON.stringify(answer)}`)
+      const answer = await (unit === 'node' ? dryRuns.send(at, body) : request(world, at, unit, body))
+      world.log('operator', `${label} on ${at.name}: ${JSON.stringify(answer).slice(0, 200)}`)
       return answer
     } catch (error) {
-      return void world.log('operator', `${label} on ${at.name} fails: ${(error as Error).message}`)
+      world.log('operator', `${label} on ${at.name} fails: ${(error as Error).message}`)
+      return error as Error
     } finally {
       pending--
     }
@@ -116,13 +128,18 @@ export function createOperator(world: World): Operator {
     world.faults.delete(held)
   }
 
-  function command({ kind, subject = '', action, amount }: Fault, machine: Machine): (() => void) | undefined {
+  function command(fault: Fault, machine: Machine): (() => void) | undefined {
+    const { kind, subject = '', action, amount } = fault
     const node = machine.name
     switch (kind) {
       case 'replace':
         return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
       case 'cleanup':
-        return void submit(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
+        return void submit(machine, 'node', kind, { do: 'resources-cleanup', ...cleanupOf(fault, node) })
+      case 'attribute':
+        return void marks.setAttribute(fault, machine)
+      case 'conditional-edit':
+        return void marks.editConditionally(machine)
       case 'confirm-fenced':
         return void confirmFenced(machine)
       case 'grant':
@@ -145,7 +162,9 @@ export function createOperator(world: World): Operator {
         void standby(machine, true)
         return () => void standby(machine, false)
       case 'maintenance':
-        void replace(machine, { maintenance: { scope: action ?? 'cluster', name: subject || node } })
+        void replace(machine, {
+          maintenance: { scope: action ?? 'cluster', name: action === 'resource' ? subject : node },
+        })
         return () => void replace(machine, { maintenance: false })
       default:
         return undefined
@@ -167,6 +186,14 @@ export function createOperator(world: World): Operator {
     },
     granted: () => grantedAt > revokedAt,
     waiting: () => pending > 0,
+    checkMarks: marks.check,
     restartedAt: site => restarted.has(site),
   }
+}
+
+/** `failures` and `refresh` stand for `crm_resource --cleanup -r` and `--refresh`. The other scopes are those of `muster resources`. */
+function cleanupOf({ action, subject: resource }: Fault, node: string): object {
+  if (action === 'failures') return { resource, refresh: false }
+  if (action === 'refresh') return { refresh: true }
+  return { resource, ...(action === 'node' && { node }) }
 }

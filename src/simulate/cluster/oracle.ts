@@ -1,3 +1,4 @@
+import type { Execute } from '../../../gen/cluster/messages.ts'
 import type { ActiveOnceState, Role } from '../../../gen/cluster/properties.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named } from '../../core/machine.ts'
@@ -19,9 +20,11 @@ export const monitors = [
   'FencedIsOff',
   'FreshScores',
   'QuorumOfItsRing',
+  'NoNeedlessDisruption',
+  'DryRunHolds',
 ]
 
-/** Reports the ground truth to the monitors of `spec/cluster/properties.mu`, `spec/ticket/properties/convergence.mu` and `spec/votequorum/properties.mu`. */
+/** Reports the ground truth and the daemons' signals to the `monitors`. */
 export interface Oracle {
   /** Sends a signal to the monitors that span all sites. `text` describes the violation, if the signal causes one. */
   readonly sendSignal: (signal: Named, text: () => string) => void
@@ -49,7 +52,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     if (broken) violate(world, broken.property, `${text?.() ?? ''} (${broken.site})`)
   }
   function sendToSite({ site, nodeid, name }: Machine, signal: object): void {
-    sendSignal(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
+    sendSignal(site && local.get(site), signal, nodeid, () => `${name} reports ${signalText(signal)}`)
   }
   /** Reports a lease in true time, corrected for the drift of the member's clock. */
   function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
@@ -90,11 +93,11 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   world.observers.push({
     power,
     role: changeRole,
-    agent: sendToSite,
+    report: sendToSite,
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
     handlerFor: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
-      const monitored = siteSignals.has(kind) && !world.satellites.includes(machine)
+      const monitored = siteSignals.has(kind) && (kind === 'Execute' || !world.satellites.includes(machine))
       return monitored ? signal => sendToSite(machine, signal) : undefined
     },
     stateLost: (machine, unit) => {
@@ -127,8 +130,14 @@ function checkOpposites(world: World, machine: Machine, resource: string, promot
   }
 }
 
+function signalText(signal: object): string {
+  const { job } = signal as Partial<Execute>
+  return job ? `${job.task} of ${job.name}` : JSON.stringify(signal)
+}
+
 function hasMajorityQuorum({ conf: { quorum } }: Site): boolean {
-  return !quorum.twoNode && !quorum.lastManStanding && !quorum.allowDownscale && !quorum.autoTieBreaker
+  const { twoNode, lastManStanding, allowDownscale, autoTieBreaker, device } = quorum
+  return !twoNode && !lastManStanding && !allowDownscale && !autoTieBreaker && !device
 }
 
 /** Whether the limit of this role holds across sites. */

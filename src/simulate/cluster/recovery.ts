@@ -40,6 +40,7 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
       ...(idle ? [] : [`not idle: ${busy.map(one => one.name).join(' ') || 'a command has no answer'}`]),
     ].join('; ')
   })
+  if (world.faults.size === 0) operator.checkMarks()
   for (const site of sites)
     for (const machine of [...site.machines, ...site.remotes])
       checkChanges(world, operator, machine, oracle.quorumsIntersect(site))

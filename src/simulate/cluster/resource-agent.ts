@@ -2,24 +2,30 @@ import path from 'node:path'
 import { codes } from '../../runtime/resources/agents/operation.ts'
 import type { Program } from '../../runtime/resources/agents/program.ts'
 import { serialOf } from './cib.ts'
+import { confirm, countGoodMonitor, doubt, isDoubted } from './conditions.ts'
+import { scoreAt } from './daemon-state.ts'
 import { isAgentFault, type Kind } from './schedule.ts'
 import { request } from './system.ts'
-import { type Instance, type Machine, setInstance, violate, type World } from './world.ts'
+import { type Instance, type Machine, report, setInstance, violate, type World } from './world.ts'
 
-/** An agent's process. It yields the duration of each step in milliseconds, and returns its exit code and output. */
-export type Steps = Generator<number, { readonly code: number; readonly output?: string }>
+/** An agent's process. It yields the duration of each step in milliseconds, or an answer that it waits for. It returns its exit code and output. */
+export type Steps = Generator<number | Promise<unknown>, { readonly code: number; readonly output?: string }>
 
 export interface Behaviour {
   readonly recurring: boolean
   readonly faultyResource?: string | undefined
+  readonly instance?: string | undefined
   readonly isStop?: boolean
   readonly isProbe?: boolean
   readonly steps: Steps
+  /** Called if the agent is killed or cancelled, or times out. */
+  readonly interrupted?: (timedOut: boolean) => void
 }
 
 const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
+const roleTasks = ['start', 'stop', 'promote', 'demote', 'migrate_from']
 /** A fault that targets the action on the right also affects the action on the left. */
 const faultActions: Readonly<Record<string, string>> = {
   migrate_to: 'stop',
@@ -48,18 +54,45 @@ export function resourceAgent(
       one.action === (task === 'monitor' && !recurring ? 'probe' : (faultActions[task] ?? task)) &&
       (one.subject ?? primitive) === primitive,
   )
+  const began = world.clock.now()
+  const target = machine.site?.machines.find(one => one.name === env.OCF_RESKEY_CRM_meta_migrate_target)
+  let waitsForDaemon = false
+
+  /** After `migrate_to`, neither node's history alone shows where the resource runs. */
+  function doubtAll(name: string): void {
+    if (task !== 'notify' && task !== 'meta-data') doubt(world, machine, name, recurring ? 'monitor' : 'action')
+    if (task === 'migrate_to' && target?.on) doubt(world, target, name, 'action')
+  }
+
+  /** A timeout is no failure of the resource if a running daemon has kept its agent waiting. */
+  function interrupted(timedOut: boolean): void {
+    const innocent = timedOut ? waitsForDaemon && !fault && machine.resumedAt < began : task === 'monitor'
+    if (resource !== undefined && !innocent) doubtAll(resource)
+  }
+
+  function record(name: string, code: number): void {
+    if (task === 'monitor' && fault?.kind !== 'agent-fails') {
+      if (recurring && (code === codes.ok || code === runningPromoted)) countGoodMonitor(world, machine, name)
+    } else if (code !== codes.ok || task === 'migrate_to') doubtAll(name)
+    else if (roleTasks.includes(task) || (task === 'reload-agent' && !isDoubted(machine, name)))
+      confirm(world, machine, name)
+  }
 
   function* steps(): Steps {
     if (resource === undefined) return { code: codes.ok }
     if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
-    const began = world.clock.now()
+    if (!recurring) machine.revivals.delete(resource)
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
     if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
     if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
-    const to = env.OCF_RESKEY_CRM_meta_migrate_target
-    if (task === 'migrate_to' && !migrate(world, machine, resource, { to, began, code })) return { code: codes.generic }
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
+    record(resource, code)
+    if (task === 'migrate_to' && !migrate(world, machine, resource, { target, began, code }))
+      return { code: codes.generic }
+    waitsForDaemon = true
+    if (env.OCF_RESKEY_sets_attribute && recurring)
+      yield request(world, machine, 'node', { do: 'attribute-set', name: `state-${primitive}`, value: '1' })
     // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
     if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
       yield* setScore(world, machine, resource)
@@ -69,6 +102,8 @@ export function resourceAgent(
   }
   return {
     recurring,
+    instance: task === 'meta-data' ? undefined : instance,
+    interrupted,
     isStop: task === 'stop',
     isProbe: task === 'monitor' && !recurring,
     faultyResource: fault && primitive,
@@ -82,14 +117,11 @@ function metadataOf(agent: string): string {
   return `<resource-agent name="simulated">${parameters}${actions}</resource-agent>`
 }
 
-function report(world: World, machine: Machine, signal: object): void {
-  for (const one of world.observers) one.agent?.(machine, signal)
-}
-
-/** Sets the promotion score as `crm_master` does, and waits up to 500 ms for the daemon's answer. */
-function* setScore(world: World, machine: Machine, resource: string): Generator<number, void> {
+/** Sets the promotion score as `crm_master` does, and waits for the daemon's answer. */
+function* setScore(world: World, machine: Machine, resource: string): Generator<Promise<unknown>, void> {
   const instance = machine.resources.get(resource)
   const value = instance ? String(instance.promoted ? 10 : 5) : null
+  if (value !== scoreAt(machine, resource)) report(world, machine, { kind: 'Interfered' })
   if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
   // The agent also sets a dampened and a private attribute, as the ping and PAF agents do.
   for (const more of [
@@ -97,11 +129,7 @@ function* setScore(world: World, machine: Machine, resource: string): Generator<
     { name: 'private', private: true },
   ])
     request(world, machine, 'node', { do: 'attribute-set', value, ...more }).catch(() => undefined)
-  let waiting = true
-  request(world, machine, 'node', { do: 'attribute-set', name: `master-${resource}`, value })
-    .catch(() => undefined)
-    .then(() => (waiting = false))
-  for (let tries = 0; waiting && tries < 10; tries++) yield 50
+  yield request(world, machine, 'node', { do: 'attribute-set', name: `master-${resource}`, value })
 }
 
 /** Moves the resource regardless of the ring's state, sometimes even if the agent reports a failure. Returns whether it moved. */
@@ -109,9 +137,8 @@ function migrate(
   world: World,
   source: Machine,
   resource: string,
-  { to, began, code }: { readonly to: string | undefined; readonly began: number; readonly code: number },
+  { target, began, code }: { readonly target: Machine | undefined; readonly began: number; readonly code: number },
 ): boolean {
-  const target = source.site?.machines.find(one => one.name === to)
   const instance = source.resources.get(resource)
   // A reboot of the target breaks the connection.
   const connected = target?.on && target.bootedAt <= began
@@ -135,6 +162,14 @@ function trackDefinition(world: World, machine: Machine, resource: string, actio
   violate(world, 'stoppedAsStarted', text)
 }
 
+/** A dead resource comes back only just before a monitor, because the guarantees do not cover a start that the cluster never sees. */
+function revive(world: World, machine: Machine, resource: string): void {
+  const revival = machine.revivals.get(resource)
+  if (!revival || world.clock.now() < revival.at) return
+  machine.revivals.delete(resource)
+  setInstance(world, machine, resource, revival.instance)
+}
+
 /** A resource is active from the beginning of its start to the end of a successful stop, and likewise promoted from promote to demote. */
 function* perform(
   world: World,
@@ -154,6 +189,7 @@ function* perform(
     ? (timeout * r.between(30, 90)) / 100
     : r.between(5, action === 'monitor' || action === 'notify' ? 50 : 500)
   if (fault === 'agent-fails') return codes.generic
+  if (action === 'monitor') revive(world, machine, resource)
   const now = resources.get(resource)
   switch (action) {
     case 'monitor':

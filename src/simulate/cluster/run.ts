@@ -1,15 +1,18 @@
 import { watchAssumptions } from './assumptions.ts'
 import type { CibFacts } from './cib.ts'
+import { watchContact } from './contact.ts'
 import { watchConvergence } from './convergence.ts'
 import { type Spec, supervisor } from './daemons.ts'
+import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { inject, whenDue } from './inject.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
 import { hasRecovered } from './recovery.ts'
 import { checkRestartHolds } from './replication.ts'
+import { watchNotifications, watchQuorum } from './rules.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
 import type { Fault } from './schedule.ts'
-import type { Setup } from './setup.ts'
+import { membershipTime, type Setup } from './setup.ts'
 import { createWorld, type Violation, violate, type World } from './world.ts'
 
 /** A trial and a fault schedule together determine a run. */
@@ -18,6 +21,8 @@ export interface Trial {
   readonly setup: Setup
   readonly facts: readonly CibFacts[]
   readonly seed: number
+  /** Without it, the operator makes no dry runs. */
+  readonly predict?: Predict | undefined
   /** Called before anything runs. */
   readonly observe?: (world: World) => void
 }
@@ -30,6 +35,8 @@ export interface Run {
   /** Simulated time in milliseconds. */
   readonly simulated: number
   readonly excused: number
+  /** The number of changes that were compared with their dry runs. */
+  readonly dryRuns: number
 }
 
 const tick = 500
@@ -40,7 +47,7 @@ const maxStepsPerTick = 500_000
 
 /** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
-  { spec, setup, facts, seed, observe }: Trial,
+  { spec, setup, facts, seed, predict, observe }: Trial,
   faults: readonly Fault[],
   log?: (line: string) => void,
 ): Promise<Run> {
@@ -48,7 +55,11 @@ export async function runSchedule(
   const { clock } = world
   const assumptions = watchAssumptions(world)
   const oracle = createOracle(world, spec, assumptions.excuses)
-  const operator = createOperator(world)
+  const checkNotifications = watchNotifications(world)
+  const contact = watchContact(world)
+  const dryRuns = watchDryRuns(world, contact, predict)
+  const operator = createOperator(world, dryRuns)
+  watchQuorum(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
@@ -56,16 +67,19 @@ export async function runSchedule(
   const repairs: (() => void)[] = []
   let steps = 0
 
+  function sample(): void {
+    for (const one of [assumptions, contact, dryRuns]) one.sample()
+  }
   async function runFor(ms: number): Promise<void> {
     for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
       clock.at(clock.now(), supervise)
       steps += await advance(world, clock.now() + tick)
-      assumptions.sample()
+      sample()
       convergence.sample()
     }
   }
   async function recover(): Promise<void> {
-    await runFor(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
+    await runFor(Math.max(...setup.sites.map(membershipTime)))
     let left = recoveryTime + Math.max(...facts.map(one => one.longestInterval))
     const agentTimeouts = [...world.machines, ...world.satellites].flatMap(one =>
       [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
@@ -74,6 +88,7 @@ export async function runSchedule(
     const isOver = (): boolean =>
       hasRecovered(world, oracle, operator, left <= 0) && convergence.hasConverged(left <= 0)
     for (; !world.violation && !isOver(); left -= 4 * tick) await runFor(4 * tick)
+    if (world.faults.size === 0) checkNotifications()
     checkRestartHolds(world, operator.restartedAt)
     const problem = world.faults.size === 0 ? clients.problem : clients.orphan
     for (let left = satelliteTime; !world.violation && problem(); left -= tick) {
@@ -85,7 +100,7 @@ export async function runSchedule(
   let [pendingFaults, lastEnd] = [faults.length, 0]
   whenDue(world, faults, fault => {
     const end = inject(world, operator, fault)
-    assumptions.sample()
+    sample()
     pendingFaults--
     lastEnd = Math.max(lastEnd, clock.now() + (fault.ms ?? 0))
     if (fault.ms === undefined) repairs.push(end)
@@ -102,7 +117,14 @@ export async function runSchedule(
   })
   const simulated = clock.now()
   const reached = faults.filter(one => one.at <= simulated)
-  return { faults: reached, violation: world.violation, steps, simulated, excused: oracle.excused() }
+  return {
+    faults: reached,
+    violation: world.violation,
+    steps,
+    simulated,
+    excused: oracle.excused(),
+    dryRuns: dryRuns.compared(),
+  }
 }
 
 /** Runs events up to `until`. All promise continuations run after each event, as in Node's event loop, so the order is deterministic. */

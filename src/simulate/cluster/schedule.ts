@@ -23,15 +23,34 @@ export const registryKinds = ['bid', 'release', 'handler-fails', 'handler-hangs'
 /** These kinds are drawn separately, for setups with replication: `resources --restart` and `--meta` on the ticket's resource. */
 export const replicationKinds = ['restart', 'edit'] as const
 export const satelliteKinds = ['move-satellites'] as const
-export type Kind = (typeof kinds | typeof registryKinds | typeof replicationKinds | typeof satelliteKinds)[number]
+/** These kinds are drawn in episodes. */
+export const markKinds = ['attribute', 'conditional-edit'] as const
+/** These kinds are drawn separately, for setups with two links, a second corosync.conf, or a quorum device. */
+export const ringKinds = ['link-down', 'reload', 'device-unreachable'] as const
+export type Kind = (
+  | typeof kinds
+  | typeof markKinds
+  | typeof ringKinds
+  | typeof registryKinds
+  | typeof replicationKinds
+  | typeof satelliteKinds
+)[number]
 
-/** The daemon signals that can trigger a fault. A random time would rarely fall in the milliseconds after such a signal. */
+/** The daemon signals and resource actions that can trigger a fault. A random time would rarely fall in the milliseconds after such a signal. */
 export const triggers = {
   Regular: 'new ring',
   Serving: 'first transition of a ring',
   Execute: 'resource action',
   Shoot: 'call of a fence device',
+  Shot: 'answer of a fence device',
   Revised: 'stored change',
+  probe: 'probe',
+  start: 'start',
+  stop: 'stop',
+  promote: 'promotion',
+  demote: 'demotion',
+  migrate_to: 'migration',
+  migrate_from: 'arrival of a migration',
 } as const
 export type Trigger = keyof typeof triggers
 
@@ -43,12 +62,14 @@ export interface Fault extends TimedFault<Kind> {
   readonly ms?: number
   /** The fault begins at the first such signal after `at`, or after a timeout if none is emitted. */
   readonly when?: Trigger
+  /** Replaces `on`, if possible: with the node that emits the trigger, another node of its site, or one that runs `subject`. */
+  readonly aim?: 'emitter' | 'peer' | 'holder'
   readonly unit?: Unit
-  /** A resource or a ticket. An agent fault without a subject affects all resources. */
+  /** A resource, a ticket, or the node of an attribute. An agent fault without a subject affects all resources. */
   readonly subject?: string
-  /** The action of an agent, the edit of a CIB, the scope of maintenance, or `failback`. */
+  /** The action of an agent, the edit of a CIB, the scope of maintenance or of a cleanup, or `failback`. */
   readonly action?: string
-  /** The percentage of lost packets, the seconds of a clock step, the age of a stale state in seconds, or the value of a bid. */
+  /** The percentage of lost packets, the seconds of a clock step, of a stale state's age or of dampening, a link, or a bid. */
   readonly amount?: number
 }
 
@@ -56,12 +77,19 @@ const among = (some: readonly Kind[], kind: Kind): boolean => some.includes(kind
 export const isDaemonFault = ({ kind }: Fault): boolean => among(daemonKinds, kind)
 export const isAgentFault = ({ kind }: Fault): boolean => among(agentKinds, kind)
 export const isFencingFault = ({ kind }: Fault): boolean => among(fencingKinds, kind)
+/** Whether the cluster must do what a dry run said, although this is in effect. */
+export const isHarmless = ({ kind }: Fault): boolean =>
+  among([...commands, 'agent-slow', 'fencing-slow', 'link-down', 'reload'], kind)
+
+const aims = { emitter: 'that node', peer: 'another node', holder: 'its node' }
 
 /** `agent-slow stop web on a1 a2 for 12.5s` */
-export function faultText({ kind, on, ms, unit, subject, action, amount, when }: Fault): string {
-  const size = kind === 'bid' ? String(amount) : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
+export function faultText({ kind, on, ms, unit, subject, action, amount, when, aim }: Fault): string {
+  const size =
+    kind === 'bid' || kind === 'link-down' ? String(amount) : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
+  const nodes = aim ? `${aims[aim]} (or else ${on.join(' ')})` : on.join(' ')
   const target =
-    kind === 'one-way-cut' ? `from ${on.join(' to ')}` : `${kind === 'partition' ? 'around' : 'on'} ${on.join(' ')}`
+    kind === 'one-way-cut' ? `from ${on.join(' to ')}` : `${kind === 'partition' ? 'around' : 'on'} ${nodes}`
   const length = ms === undefined ? 'until repaired' : ms > 0 && `for ${ms / 1000}s`
   return [kind, unit, action, subject, size, target, length, when && `at the next ${triggers[when]}`]
     .filter(Boolean)

@@ -22,6 +22,8 @@ export interface Setup {
   }
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup
+  /** The schedule is an ordinary day: many commands, and few faults or none. */
+  readonly ordinaryDay?: boolean
   /** One line for reports. */
   readonly summary: string
 }
@@ -68,6 +70,11 @@ export const replica = 'replica'
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)
+}
+
+/** The time after which the ring has noticed the loss of a node. */
+export function membershipTime({ conf: { totem } }: SiteSetup): number {
+  return totem.token + totem.consensus
 }
 
 /** Whether each fence device is reachable from at least one of these nodes. */

@@ -24,6 +24,7 @@ import { factsOf } from './cib.ts'
 import type { Spec } from './daemons.ts'
 import { drawSchedule } from './draw-schedule.ts'
 import { drawSetup } from './draw-setup.ts'
+import type { Predict } from './dry-runs.ts'
 import { type Run, runSchedule, type Trial } from './run.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
@@ -31,6 +32,7 @@ import type { Violation } from './world.ts'
 
 export interface Campaign {
   readonly spec: Spec
+  readonly predict?: Predict | undefined
   /** The cluster to simulate. If it is absent, each seed draws a random cluster. */
   readonly setup?: Setup | undefined
   /** The first seed. Later runs use the following integers. */
@@ -54,6 +56,8 @@ export interface Tally {
   simulated: number
   /** The number of runs in which a resource was active at two sites, under faults that `spec/cluster/properties.mu` excludes. */
   excused: number
+  /** The number of changes that were compared with their dry runs. */
+  dryRuns: number
 }
 
 export interface Counterexample {
@@ -68,18 +72,18 @@ export interface Counterexample {
 }
 
 export function drawTrial(
-  campaign: Pick<Campaign, 'spec' | 'setup' | 'duration'>,
+  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration'>,
   seed: number,
 ): Trial & { readonly faults: readonly Fault[] } {
   const r = random(seed)
-  const { spec, setup = drawSetup(r.fork(1)), duration = 60_000 } = campaign
+  const { spec, predict, setup = drawSetup(r.fork(1)), duration = 60_000 } = campaign
   const facts = setup.sites.map(factsOf)
-  return { spec, setup, facts, seed, faults: drawSchedule(r.fork(2), setup, facts, duration) }
+  return { spec, predict, setup, facts, seed, faults: drawSchedule(r.fork(2), setup, facts, duration) }
 }
 
 /** Runs seeds until one violates a property. */
 export async function simulateClusters(campaign: Campaign): Promise<Tally & { readonly found?: Counterexample }> {
-  const tally: Tally = { runs: 0, faults: 0, steps: 0, simulated: 0, excused: 0 }
+  const tally: Tally = { runs: 0, faults: 0, steps: 0, simulated: 0, excused: 0, dryRuns: 0 }
   for (let seed = campaign.seed; tally.runs < campaign.runs && !campaign.enough?.(); seed++) {
     const trial = drawTrial(campaign, seed)
     if (campaign.accepts?.(trial.setup) === false) {
@@ -91,6 +95,7 @@ export async function simulateClusters(campaign: Campaign): Promise<Tally & { re
     tally.faults += run.faults.length
     tally.steps += run.steps
     tally.simulated += run.simulated
+    tally.dryRuns += run.dryRuns
     tally.excused += Math.sign(run.excused)
     if (run.violation) return { ...tally, found: await counterexample(trial, run) }
   }

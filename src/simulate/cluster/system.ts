@@ -14,7 +14,8 @@ import { failure } from './disk.ts'
 import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
 
-const epoch = Date.UTC(2026, 0, 1)
+/** The wall-clock time at which each run begins. */
+export const epoch = Date.UTC(2026, 0, 1)
 /** The socket of a stopped process drops datagrams once this many callbacks are deferred. */
 const socketBuffer = 200
 

@@ -61,6 +61,10 @@ export interface Machine {
    * The stop must use the same definition. A probe with another definition removes the entry, so that the stop is not checked.
    */
   readonly definitions: Map<string, number>
+  /** What the cluster can know of each instance (see `conditions.ts`). */
+  readonly health: Map<string, Health>
+  /** Dead resources that run again from this time on, by themselves or started by hand, unless the cluster acts on them first. */
+  readonly revivals: Map<string, { readonly at: number; readonly instance: Instance }>
   readonly agents: Set<RunningAgent>
   /** The power supplies that a fence device has switched off. The machine loses power when both are off. */
   readonly switchedOff: Set<Supply>
@@ -72,6 +76,14 @@ export interface Machine {
   bootedAt: number
   /** When an agent other than a recurring monitor last ended. */
   busyAt: number
+  /** When a daemon last continued after SIGSTOP. */
+  resumedAt: number
+}
+
+interface Health {
+  readonly hasFailed: boolean
+  /** The number of monitors that must succeed before the instance counts as healthy. */
+  readonly unconfirmed: number
 }
 
 export interface Instance {
@@ -85,6 +97,8 @@ export interface RunningAgent {
   /** The agent's resource, if a fault makes this action fail, run slowly or hang. */
   readonly faultyResource: string | undefined
   readonly isProbe: boolean
+  /** The instance that it acts on. */
+  readonly instance: string | undefined
   readonly timeout: number
   readonly kill: () => void
 }
@@ -120,8 +134,8 @@ interface Observer {
   readonly power?: (machine: Machine) => void
   /** A resource became active or inactive. If `promoted` is true, `active` instead says whether it gained or lost the promoted role. */
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
-  /** Receives the actions of agents, as signals of `spec/cluster/properties.mu`. */
-  readonly agent?: (machine: Machine, signal: object) => void
+  /** Receives the ground truth, as signals of `spec/cluster/properties.mu` and `spec/cluster/disruptions.mu`. */
+  readonly report?: (machine: Machine, signal: object) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
   /** Returns the handler for this kind of signal from a daemon, if the observer has one. */
@@ -180,6 +194,8 @@ export function createWorld(
       processes: new Map(),
       resources: new Map(),
       definitions: new Map(),
+      health: new Map(),
+      revivals: new Map(),
       agents: new Set(),
       switchedOff: new Set(),
       notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
@@ -187,6 +203,7 @@ export function createWorld(
       on: false,
       bootedAt: 0,
       busyAt: 0,
+      resumedAt: -1,
     }
     to.push(machine)
     site?.[to === machines ? 'machines' : 'remotes'].push(machine)
@@ -211,6 +228,10 @@ export function memberOf(machine: Machine): Machine {
 export function faultOn(world: World, { name }: Machine, kind: Kind): Fault | undefined {
   for (const fault of world.faults) if (fault.kind === kind && fault.on.includes(name)) return fault
   return undefined
+}
+
+export function report(world: World, machine: Machine, signal: object): void {
+  for (const one of world.observers) one.report?.(machine, signal)
 }
 
 export function violate(world: World, property: string, text: string): void {
@@ -253,6 +274,8 @@ export function setPower(world: World, machine: Machine, on: boolean): void {
     for (const process of machine.processes.values()) endProcess(world, process)
     for (const agent of machine.agents) agent.kill()
     machine.resources.clear()
+    machine.health.clear()
+    machine.revivals.clear()
     machine.disk.losePower()
   }
   for (const one of world.observers) one.power?.(machine)

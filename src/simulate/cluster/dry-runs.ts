@@ -1,0 +1,140 @@
+import type { RoleChange } from '../../../gen/cluster/disruptions.ts'
+import { rec, setOf } from '../../core/value.ts'
+import type { Json } from '../../trace/values.ts'
+import { isDoubted } from './conditions.ts'
+import type { Contact } from './contact.ts'
+import { attributesWritten, isSettled } from './daemon-state.ts'
+import { isHarmless } from './schedule.ts'
+import { epoch, request } from './system.ts'
+import { type Machine, report, type Site, violate, type World } from './world.ts'
+
+/** The part of a dry run's result that is checked. */
+export interface Prediction {
+  readonly changes: readonly {
+    readonly what: 'Start' | 'Stop' | 'Move' | 'Migrate' | 'Promote' | 'Demote' | 'Restart' | 'Reload'
+    readonly resource: string
+    readonly from?: readonly string[]
+    readonly nodes: readonly string[]
+  }[]
+  readonly resources: Readonly<Record<string, { readonly promoted?: readonly string[] }>>
+}
+
+/** Makes the dry run of a request, through `ask`. `now` is in seconds. The result is `undefined` if the request has no dry run, or the node refuses it. */
+export type Predict = (
+  ask: (request: object) => Promise<Json>,
+  request: object,
+  now: number,
+) => Promise<Prediction | undefined>
+
+/** Feeds `DryRunHolds` of `spec/cluster/disruptions.mu`. */
+export interface DryRuns {
+  /** Sends a request to a node, after a dry run if its cluster is quiet. */
+  readonly send: (machine: Machine, body: object) => Promise<Json>
+  /** To be called at each tick and at each fault. */
+  readonly sample: () => void
+  /** The number of changes that were compared with their dry runs to the end. */
+  readonly compared: () => number
+}
+
+/** A cluster is quiet only if no agent, except recurring monitors, has ended for this time. */
+const quietTime = 1000
+
+export function watchDryRuns(world: World, contact: Contact, predict: Predict | undefined): DryRuns {
+  const site = world.sites[0] as Site
+  const all = [...site.machines, ...site.remotes]
+  const tell = (signal: object): void => report(world, site.machines[0] as Machine, signal)
+  /** `events` counts the requests and other events that invalidate a dry run. */
+  let [events, unanswered, compared] = [0, 0, 0]
+  let answeredAt = 0
+  let comparing = false
+
+  function isQuiet(): boolean {
+    const isCalm = (one: Machine): boolean =>
+      world.clock.now() - Math.max(one.busyAt, answeredAt) >= quietTime &&
+      [...one.agents].every(agent => agent.recurring) &&
+      ![...one.health.keys()].some(resource => isDoubted(one, resource))
+    return (
+      unanswered === 0 &&
+      contact.isRestored(site) &&
+      [...world.faults].every(isHarmless) &&
+      all.every(isCalm) &&
+      site.machines.every(one => isSettled(one) && attributesWritten(one))
+    )
+  }
+
+  async function preview(machine: Machine, body: object): Promise<void> {
+    const before = events
+    const now = Math.floor((epoch + world.clock.now()) / 1000)
+    const prediction = await predict?.(asked => request(world, machine, 'node', asked), body, now).catch(
+      (error: Error) => {
+        if (events === before) violate(world, 'crash', `the dry run throws ${error.stack}`)
+      },
+    )
+    if (!prediction || events !== before) return
+    const lines = prediction.changes.map(one => `${one.what} ${one.resource} on ${one.nodes.join(' ')}`)
+    world.log('operator', `the dry run predicts: ${lines.join('; ') || 'nothing'}`)
+    tell({ kind: 'Predicted', actions: setOf(actionsOf(prediction, all)) })
+    comparing = true
+  }
+
+  async function send(machine: Machine, body: object): Promise<Json> {
+    // With booth, tickets change while the cluster reacts.
+    const previewed = predict && !world.setup.booth && isQuiet()
+    tell({ kind: 'Interfered' })
+    unanswered++
+    try {
+      if (previewed) await preview(machine, body)
+      return await request(world, machine, 'node', body)
+    } catch (error) {
+      tell({ kind: 'Interfered' })
+      throw error
+    } finally {
+      unanswered--
+      answeredAt = world.clock.now()
+    }
+  }
+
+  function sample(): void {
+    if (!comparing && unanswered === 0) return
+    if (![...world.faults].every(isHarmless)) tell({ kind: 'Interfered' })
+    if (!comparing || !isQuiet()) return
+    comparing = false
+    compared++
+    tell({ kind: 'ChangeCompleted' })
+  }
+
+  world.observers.push({
+    report: (_, signal) => {
+      const { kind, condition } = signal as { readonly kind: string; readonly condition?: unknown }
+      if (kind !== 'Interfered' && kind !== 'ContactLost' && condition !== null) return
+      events++
+      comparing = false
+    },
+  })
+  return { send, sample, compared: () => compared }
+}
+
+/** The actions that the lines of a dry run stand for. The restart of a promoted instance includes its demotion and promotion. */
+function actionsOf({ changes, resources }: Prediction, machines: readonly Machine[]): RoleChange[] {
+  return changes.flatMap(({ what, resource, from = [], nodes }) => {
+    const on = (names: readonly string[], ...tasks: string[]): RoleChange[] =>
+      machines
+        .filter(one => names.includes(one.name))
+        .flatMap(one => tasks.map((task): RoleChange => rec({ node: one.nodeid, resource, task })))
+    switch (what) {
+      case 'Move':
+        return [...on(from, 'stop'), ...on(nodes, 'start')]
+      case 'Migrate':
+        return on(from, 'migrate_to', 'stop')
+      case 'Reload':
+        return on(nodes, 'reload-agent')
+      case 'Restart': {
+        const wasPromoted = (name: string) => machines.find(one => one.name === name)?.resources.get(resource)?.promoted
+        const primaries = nodes.filter(name => wasPromoted(name) && resources[resource]?.promoted?.includes(name))
+        return [...on(nodes, 'stop', 'start'), ...on(primaries, 'demote', 'promote')]
+      }
+      default:
+        return on(nodes, what.toLowerCase())
+    }
+  })
+}
