@@ -55,9 +55,9 @@ function separates({ kind, on, unit }: Fault, machines: readonly Machine[]): boo
 }
 
 /** Whether the cluster itself has ended this process: by fencing, or by halting at a full disk. */
-function isOwnDoing(world: World, { machine, host }: Process): boolean {
+function isOwnDoing(world: World, { machine, error }: Process): boolean {
   if (machine.switchedOff.size === bothSupplies.length) return true
-  return host?.halted()?.message.includes('ENOSPC') === true && !faultOn(world, machine, 'fsync-fails')
+  return error?.message.includes('ENOSPC') === true && !faultOn(world, machine, 'fsync-fails')
 }
 
 function isWhole({ machines, remotes }: Site): boolean {

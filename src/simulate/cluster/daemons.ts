@@ -110,6 +110,7 @@ async function runDaemon(world: World, machine: Machine, unit: Unit, start: Star
     error = thrown as Error
   }
   if (!process.alive) return
+  process.error = error
   world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
   // The operator deletes a member's unusable state, as the error advises. A ring node has to recover unaided.
   if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)

@@ -116,6 +116,8 @@ export interface Process {
   daemon?: Daemon
   /** Absent while the process runs, and if it was killed. */
   exit?: Exit
+  /** The error at which it halted, or failed to start. */
+  error?: Error | undefined
   /** The runtime that executes the daemon's state machines. */
   host?: Host
   control?: ControlHandlers | undefined
