@@ -3,6 +3,7 @@
 export { produce } from 'immer'
 export { match } from 'ts-pattern'
 export type { ConfigField, Input, Machine, Named, NodeId, Site, StateField } from './machine.ts'
+export { memoised } from './memo.ts'
 export * from './ops.ts'
 export { partialOps } from './partial.ts'
 export { quickStep } from './quick.ts'

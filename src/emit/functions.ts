@@ -18,6 +18,9 @@ export interface MachineNames {
   readonly given: string
 }
 
+/** The functions of the library whose results a model checker keeps in its `Memo`, as `module.name`. */
+const expensive: ReadonlySet<string> = new Set(['cluster/steps.runScheduler'])
+
 /** A declaration with its doc comment. */
 export function documented(doc: readonly Doc[], declaration: Doc): Doc {
   return [...doc.flatMap(one => [one, hard]), declaration]
@@ -32,6 +35,12 @@ export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, mac
   const counted: Doc[] = isRecursive(fn)
     ? [['return ', calling(file.use('nested'), ['() => ', block(inner)], position(fn)).doc]]
     : inner
+  const name = `${file.module.name}.${fn.name}`
+  const args = (): string => `[${fn.params.map(param => body.local(param)).join(', ')}]`
+  const statements: Doc[] =
+    needs === 'nothing' && expensive.has(name)
+      ? [['return ', calling(file.use('memoised'), `'${name}'`, args(), ['() => ', block(counted)]).doc]]
+      : counted
   const x: Doc = [
     body.passesContext ? 'x' : body.parts(),
     file.typed(': ', (needs === 'given' ? names?.given : names?.reading) ?? ''),
@@ -42,7 +51,7 @@ export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, mac
     head,
     file.typed(`: ${typeText(file, fn.result)}`),
     ' ',
-    block([...(body.passesContext ? body.head() : []), ...counted]),
+    block([...(body.passesContext ? body.head() : []), ...statements]),
   ])
 }
 

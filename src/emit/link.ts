@@ -1,4 +1,5 @@
 import path from 'node:path'
+import * as memo from '../core/memo.ts'
 import * as ops from '../core/ops.ts'
 import * as partial from '../core/partial.ts'
 import * as quick from '../core/quick.ts'
@@ -10,6 +11,7 @@ export type Exports = Readonly<Record<string, unknown>>
 
 /** The runtime modules that generated JavaScript imports. */
 export const libraries: Readonly<Record<string, Exports>> = {
+  'src/core/memo': { ...memo },
   'src/core/ops': { ...ops },
   'src/core/partial': { ...partial },
   'src/core/quick': { ...quick },

@@ -10,6 +10,7 @@ export const coreModules: ReadonlyMap<string, string> = new Map([
   ...['Rec'].map(name => [name, 'value'] as const),
   ...['configure', 'firstState', 'ignoring', 'onlyFor', 'takeStep'].map(name => [name, 'reduce'] as const),
   ...['quickStep'].map(name => [name, 'quick'] as const),
+  ['memoised', 'memo'],
   ...['Reaction', 'Rules', 'Settings'].map(name => [name, 'reduce'] as const),
   ...['Given', 'Open', 'Reading', 'Work'].map(name => [name, 'work'] as const),
   ...['ConfigField', 'Input', 'Machine', 'Named', 'NodeId', 'Site', 'StateField'].map(

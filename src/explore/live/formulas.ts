@@ -63,12 +63,14 @@ class Projections {
     const judge = new PropertyEvaluator(property, parts)
     this.#graph = graph
     this.#parts = parts
-    this.#ids = Int32Array.from({ length: graph.size }, (_, index) => {
-      const state = graph.state(index)
-      return parts.isRoot(state) ? root : judge.sight(state)
-    })
-    for (const [state, projection] of this.#ids.entries())
-      if (projection !== root && !this.firsts.has(projection)) this.firsts.set(projection, state)
+    this.#ids = new Int32Array(graph.size)
+    const buffer = new Int32Array(parts.width)
+    for (let index = 0; index < graph.size; index++) {
+      const state = graph.state(index, buffer)
+      const projection = parts.isRoot(state) ? root : judge.sight(state)
+      this.#ids[index] = projection
+      if (projection !== root && !this.firsts.has(projection)) this.firsts.set(projection, index)
+    }
   }
 
   of(state: number): number {

@@ -40,7 +40,9 @@ export interface Engine extends Visited {
   readonly states?: LocalStates
   sizes?(): { what: string; size: number }[]
   takeCoverage?(): Record<string, SiteCounts>
-  graph?(): Generator<number, Explicit>
+
+  /** The state graph of a finished search, if the engine can build it faster than a second search does. */
+  graph?(): Generator<number, Explicit> | undefined
 }
 
 /** An engine that needs no other process to expand states. */

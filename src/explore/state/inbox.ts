@@ -99,19 +99,23 @@ export class Inboxes {
   }
 
   add(inbox: number, input: number): number {
-    return getOrCompute(this.#added, inbox, input, () => {
-      const letter = this.letter(input, this.#delay.most)
-      const now = this.contents(inbox)
-      return this.#transport === 'soup' && now.includes(letter) ? inbox : this.#id(this.#with(now, letter))
-    })
+    const known = this.#added.get(inbox, input)
+    if (known >= 0) return known
+    const letter = this.letter(input, this.#delay.most)
+    const now = this.contents(inbox)
+    const next = this.#transport === 'soup' && now.includes(letter) ? inbox : this.#id(this.#with(now, letter))
+    this.#added.set(inbox, input, next)
+    return next
   }
 
   /** The inbox without one letter, which is one of its choices. */
   remove(inbox: number, letter: number): number {
-    return getOrCompute(this.#removed, inbox, letter, () => {
-      const now = this.contents(inbox)
-      return this.#id(now.toSpliced(now.indexOf(letter), 1))
-    })
+    const known = this.#removed.get(inbox, letter)
+    if (known >= 0) return known
+    const now = this.contents(inbox)
+    const next = this.#id(now.toSpliced(now.indexOf(letter), 1))
+    this.#removed.set(inbox, letter, next)
+    return next
   }
 
   /**

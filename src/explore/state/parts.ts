@@ -7,6 +7,7 @@
  */
 
 import type { NodeId } from '../../core/machine.ts'
+import { Memo } from '../../core/memo.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { Clock } from './clock.ts'
 import { Inboxes, type Transport } from './inbox.ts'
@@ -52,6 +53,7 @@ export class Parts {
   pulse: (reached?: string) => void = () => {}
   /** Whether only faults are enabled in a state. The `Space` that owns these parts sets it. */
   stuck: (state: Int32Array) => boolean = () => false
+  readonly #memo = new Memo(256)
 
   constructor(model: ClosedModel, sites: Sites) {
     this.model = model
@@ -61,7 +63,7 @@ export class Parts {
     this.locals = model.nodes.map(node => {
       const watch = (machine: number, site: number, held?: boolean, value?: unknown) =>
         sites(node.stack.machines[machine]?.name ?? '', site, held, value)
-      return new Locals(node, watch, (to, message) => this.#post(to, message), this.clock, gone?.name)
+      return new Locals(node, watch, (to, message) => this.#post(to, message), this.#memo, this.clock, gone?.name)
     })
     const links = transport !== 'views' && transport !== 'none'
     this.inboxes = links ? this.locals.map(local => new Inboxes(transport as Transport, local, model.delay)) : []
@@ -115,7 +117,7 @@ export class Parts {
   /** An estimate, since most of the memory is in objects. */
   get bytes(): number {
     const all = [...this.locals, ...this.inboxes]
-    return all.reduce((sum, one) => sum + one.bytes, this.monitors.bytes)
+    return all.reduce((sum, one) => sum + one.bytes, this.monitors.bytes + this.#memo.bytes)
   }
 
   /** Interns a message at its destination. Returns `undefined` if the model has no such node. */

@@ -101,12 +101,14 @@ export class World {
 
   /** The surroundings after one unit of a budget is spent, or -1 if it is exhausted. */
   spend(id: number, budget: number): number {
-    const after = getOrCompute(this.#afterSpending, id, budget, () => {
-      const one = this.at(id)
-      const left = afterSpending(one.left, budget)
-      return left ? this.id({ ...one, left }) + 1 : 0
-    })
-    return after - 1
+    // `getOrCompute` would allocate a closure on every call, and every state asks for every budget.
+    const known = this.#afterSpending.get(id, budget)
+    if (known >= 0) return known - 1
+    const one = this.at(id)
+    const left = afterSpending(one.left, budget)
+    const after = left ? this.id({ ...one, left }) : -1
+    this.#afterSpending.set(id, budget, after + 1)
+    return after
   }
 
   /** The surroundings after the split with this index in `splits`. */

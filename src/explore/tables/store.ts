@@ -35,8 +35,13 @@ export class Store {
   }
 
   get bytes(): number {
+    return this.usedBytes + (this.#chunks.length * chunkSize - this.#count) * (this.width + 1) * 4
+  }
+
+  /** Like `bytes`, without the part of the last chunk that is still untouched. */
+  get usedBytes(): number {
     const slots = this.#shards.reduce((sum, one) => sum + one.slots.length, 0)
-    return (slots + this.#chunks.length * chunkSize * (this.width + 1)) * 4
+    return (slots + this.#count * (this.width + 1)) * 4
   }
 
   /** Returns the index of a state, and appends the state if it is new. `hash` must equal `hashOf(state)`. */

@@ -349,7 +349,7 @@ export class Space {
       this.#components.applyStep(node, index, result => this.#report(kind, node, arg, result))
       return
     }
-    if (outcome.breach === undefined && !outcome.unhandled) this.#successor.apply(node, outcome)
+    if (outcome.breach === undefined && !outcome.unhandled) this.#successor.applyCached(node, index)
     this.#report(kind, node, arg, outcome)
   }
 
