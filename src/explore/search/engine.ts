@@ -1,7 +1,8 @@
 /* The interface between the breadth-first search and its engines, and the choice among them. */
 
 import { FieldEngine } from '../fields/engine.ts'
-import type { Explicit } from '../live/explicit.ts'
+import { type Explicit, GraphRecorder } from '../live/explicit.ts'
+import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
@@ -78,7 +79,8 @@ export function selectEngine({ space, checked, listener }: EngineContext, option
     return new FieldEngine(space, checked, listener, branches)
   // Kernels cannot expand a root, so `Space` must expand the first state.
   const warm = Math.max(options.warm, space.parts.mayHaveRoot ? 2 : 0)
-  return new PackedEngine(space, checked, { ...options, warm }, listener)
+  const newRecorder = space.model.properties.some(isLive) ? () => new GraphRecorder(space) : undefined
+  return new PackedEngine(space, checked, { ...options, warm }, listener, newRecorder)
 }
 
 /** Moves the first `count` states of an engine whose linear memory is full to one without that limit, if possible. */
