@@ -1,17 +1,32 @@
 // Written by `npm run gen` from spec/cluster/attribute-values.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, append, concat, emptyMap, first, get, indices, mapValues, pairs, put } from '../../src/core/ops.ts'
+import {
+  alter,
+  append,
+  concat,
+  dropKeys,
+  emptyMap,
+  first,
+  get,
+  has,
+  indices,
+  keysOf,
+  mapValues,
+  merge,
+  pairs,
+  put,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, maker, same } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { type NodeEntry, type Promotion, PromotionShape } from '../policy/cib.ts'
 import { type Block, type Rule, type Value, ValueShape, emptyContext, merged } from '../policy/values.ts'
 
 /** The types of transient node attributes, and their conversion to scheduler input. */
 
 const file = 'spec/cluster/attribute-values.mu'
-const { itemAt } = partialOps(file)
+const { itemAt, valueAt } = partialOps(file)
 
 /**
  * `exact` is the text that was set. Specs do not parse text, so the runtime supplies the `parsed` value and the meaning of the name:
@@ -120,10 +135,50 @@ export const AttributeSnapshotShape: RecordShape = {
   ],
 }
 
+const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 
 /** spec/cluster/attribute-values.mu:28 */
+export function assigned(current: AttributeValue | null, assignment: Assignment): AttributeValue | null {
+  if (assignment.kind === 'Assign') {
+    const { value } = assignment
+    return value
+  }
+  if (assignment.kind === 'Unset') return null
+  return current
+}
+
+/**
+ * Predicts the values after some updates. Only an attribute without dampening is written at once.
+ * (spec/cluster/attribute-values.mu:35)
+ */
+export function withUpdates(
+  table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>,
+  updates: List<AttributeUpdate>,
+): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
+  let table2: SortedMap<NodeId, SortedMap<string, NodeAttribute>> = table
+  for (const update of updates.items.filter(u => has(keysOf(table2), u.node))) {
+    let attribute: NodeAttribute = get(valueAt(table2, update.node, '38:11'), update.name) ??
+      NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
+    attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
+    attribute = alter(attribute, { dampen: update.dampen ?? attribute.dampen })
+    if (attribute.dampen === 0 && !attribute.private) {
+      attribute = alter(attribute, { written: attribute.current })
+    }
+    const key = update.node
+    table2 = put(
+      table2,
+      key,
+      attribute.current === null && attribute.written === null
+        ? dropKeys(valueAt(table2, update.node, '44:71'), setOf<string>([update.name]))
+        : merge(valueAt(table2, update.node, '45:12'), mapOf<string, NodeAttribute>([[update.name, attribute]])),
+    )
+  }
+  return table2
+}
+
+/** spec/cluster/attribute-values.mu:49 */
 export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedMap<string, AttributeValue> {
   let all: SortedMap<string, AttributeValue> = emptyMap<string, AttributeValue>()
   for (const [name2, attribute] of pairs(attributes)) {
@@ -135,7 +190,7 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
   return all
 }
 
-/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:37) */
+/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:58) */
 export function withAttributes(node: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
   let node2: NodeEntry = node
   const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
@@ -148,12 +203,12 @@ export function withAttributes(node: NodeEntry, values: SortedMap<string, Attrib
     if (value.health) {
       const old = get(merged(node2.permanent, emptyContext), name2)
       const at2 = first(
-        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '44:66'), old))),
+        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '65:66'), old))),
       )
       node2 = alter(node2, {
         health: append(
           new List<Value>(
-            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '45:30')),
+            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '66:30')),
           ),
           value.parsed,
         ),

@@ -5,12 +5,12 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  append,
   dropKeys,
   emptyMap,
   emptySet,
   first,
   get,
-  given,
   has,
   keepPairs,
   keysOf,
@@ -44,6 +44,8 @@ import {
   type AttributeValue,
   type NodeAttribute,
   NodeAttributeShape,
+  assigned,
+  withUpdates,
   writtenOf,
 } from '../cluster/attribute-values.ts'
 import {
@@ -86,14 +88,15 @@ const file = 'spec/cluster/attributes.mu'
 const { delay, min, valueAt } = partialOps(file)
 
 /**
- * `NotMember`: the node is offline, or has restarted since the request. `TooMany`: it already has `mostAttributes`.
+ * `NotMember`: the node is offline. `TooMany`: it already has `mostAttributes`. `Congested`: `mostPendingUpdates` are waiting for a ring.
  * (spec/cluster/attributes.mu:18)
  */
-export type UpdateResult = 'Updated' | 'NotMember' | 'TooMany'
+export type UpdateResult = 'Updated' | 'NotMember' | 'TooMany' | 'Congested'
 
 /**
- * Requests an update. The answer comes when the update is delivered, so it is ordered before the result of the agent that requested
- * it. (spec/cluster/attributes.mu:22)
+ * Requests an update. The answer comes at once, even while the ring is re-forming, because an agent that waited would time out. The
+ * update is still ordered before the result of that agent, and queries on this node already see it (`visible`).
+ * (spec/cluster/attributes.mu:22)
  */
 export type UpdateAttribute = Rec & {
   readonly kind: 'UpdateAttribute'
@@ -108,16 +111,21 @@ export type AttributeUpdated = Rec & {
   readonly result: UpdateResult
 }
 
-/** spec/cluster/attributes.mu:24 */
-export type WithdrawUpdate = Rec & { readonly kind: 'WithdrawUpdate'; readonly id: number }
-
-/** `since` is the incarnation of the node for which the update is meant. (spec/cluster/attributes.mu:30) */
+/** `since` is the incarnation of the node for which the update is meant. (spec/cluster/attributes.mu:31) */
 export type PendingUpdate = Rec & { readonly update: AttributeUpdate; readonly since: number }
+
+/** spec/cluster/attributes.mu:32 */
+export type DeliveredUpdate = Rec & { readonly from: NodeId; readonly id: number; readonly pending: PendingUpdate }
 
 export const UpdateResultShape: EnumShape = {
   kind: 'enum',
   name: 'UpdateResult',
-  cases: [{ name: 'Updated', fields: [] }, { name: 'NotMember', fields: [] }, { name: 'TooMany', fields: [] }],
+  cases: [
+    { name: 'Updated', fields: [] },
+    { name: 'NotMember', fields: [] },
+    { name: 'TooMany', fields: [] },
+    { name: 'Congested', fields: [] },
+  ],
 }
 
 export const UpdateAttributeShape: RecordShape = {
@@ -134,18 +142,22 @@ export const AttributeUpdatedShape: RecordShape = {
   fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'result', shape: UpdateResultShape }],
 }
 
-export const WithdrawUpdateShape: RecordShape = {
-  kind: 'record',
-  name: 'WithdrawUpdate',
-  tag: true,
-  fields: [{ name: 'id', shape: { kind: 'int' } }],
-}
-
 export const PendingUpdateShape: RecordShape = {
   kind: 'record',
   name: 'PendingUpdate',
   tag: false,
   fields: [{ name: 'update', shape: AttributeUpdateShape }, { name: 'since', shape: { kind: 'int' } }],
+}
+
+export const DeliveredUpdateShape: RecordShape = {
+  kind: 'record',
+  name: 'DeliveredUpdate',
+  tag: false,
+  fields: [
+    { name: 'from', shape: { kind: 'node' } },
+    { name: 'id', shape: { kind: 'int' } },
+    { name: 'pending', shape: PendingUpdateShape },
+  ],
 }
 
 const dampening$ = maker<Dampening>('kind', 'name')
@@ -154,16 +166,20 @@ const AttributeSnapshot$ = maker<AttributeSnapshot>('since', 'attributes', 'fenc
 const AttributesOf$ = maker<CibWord>('kind', 'ring', 'snapshot')
 const Announce$ = maker<Announce>('kind', 'word')
 const PendingUpdate$ = maker<PendingUpdate>('update', 'since')
+const DeliveredUpdate$ = maker<DeliveredUpdate>('from', 'id', 'pending')
+const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
 const AttributeFlush$ = maker<CibWord>('kind', 'ring', 'name')
 const AttributeSet$ = maker<CibWord>('kind', 'ring', 'id', 'update', 'since')
-const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const AttributesAre$ = maker<AttributesAre>('kind', 'written')
+
+/** The limit on the updates of one node that the ring has not ordered yet. */
+export const mostPendingUpdates: number = 10000
 
 /** The limit on attributes per node. */
 export const mostAttributes: number = 1000
 
-export type AttributesPhase = 'Collecting' | 'Sharing'
+export type AttributesPhase = 'Suspended' | 'Collecting' | 'Sharing'
 
 export interface AttributesConfig {}
 
@@ -181,10 +197,12 @@ export interface AttributesState {
   readonly lastShared: SortedMap<NodeId, number>
   /** For each fenced node that has not returned, the last ring on which it was seen before the fencing. */
   readonly lastFenced: SortedMap<NodeId, number>
-  /** This node's unanswered updates, by id. They are sent again on each new ring. */
+  /** This node's undelivered updates, by id. They are sent again on each new ring. */
   readonly updates: SortedMap<number, PendingUpdate>
   /** The snapshots that have arrived on this ring. */
   readonly snapshots: SortedMap<NodeId, AttributeSnapshot>
+  /** The updates that were delivered before the last snapshot. */
+  readonly early: List<DeliveredUpdate>
   readonly armed: SortedSet<Named>
 }
 
@@ -198,7 +216,7 @@ const dampening = (name2: string): Dampening => dampening$({ kind: 'dampening', 
 /** The state before `start`. */
 function fresh({ self }: AttributesGiven): AttributesState {
   return {
-    phase: 'Collecting',
+    phase: 'Suspended',
     attributeRing: Ring$({ rep: self, seq: 0 }),
     holders: emptySet<NodeId>(),
     table: mapOf<NodeId, SortedMap<string, NodeAttribute>>([[self, emptyMap<string, NodeAttribute>()]]),
@@ -207,6 +225,7 @@ function fresh({ self }: AttributesGiven): AttributesState {
     lastFenced: emptyMap<NodeId, number>(),
     updates: emptyMap<number, PendingUpdate>(),
     snapshots: emptyMap<NodeId, AttributeSnapshot>(),
+    early: List.of<DeliveredUpdate>(),
     armed: emptySet(),
   }
 }
@@ -223,6 +242,7 @@ function copy(state: AttributesState): Open<AttributesState> {
     lastFenced: state.lastFenced,
     updates: state.updates,
     snapshots: state.snapshots,
+    early: state.early,
     armed: state.armed,
   }
 }
@@ -242,58 +262,63 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
     ))
     .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
     .with('UpdateAttribute', () => (x, { body }) => onUpdateAttribute(x, body as UpdateAttribute))
-    .with('WithdrawUpdate', () => (x, { body }) => onWithdrawUpdate(x, body as WithdrawUpdate))
     .with('dampening', () => (x, { body }) => onDampening(x, body as Dampening))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/attributes.mu:57 */
+/** spec/cluster/attributes.mu:62 */
 function onTransitional(x: AttributesWork): void {
-  x.become(24, 'Collecting')
+  x.become(29, 'Suspended')
 }
 
-/** spec/cluster/attributes.mu:58 */
+/** spec/cluster/attributes.mu:63 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
-  x.become(25, 'Collecting')
-  state.attributeRing = x.wrote(26, ring)
-  state.holders = x.wrote(27, members)
-  state.snapshots = x.wrote(28, emptyMap<NodeId, AttributeSnapshot>())
+  x.become(30, 'Suspended')
+  state.early = x.wrote(31, List.of<DeliveredUpdate>())
+  state.attributeRing = x.wrote(32, ring)
+  state.holders = x.wrote(33, members)
+  state.snapshots = x.wrote(34, emptyMap<NodeId, AttributeSnapshot>())
   state.lastShared = x.wrote(
-    29,
+    35,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(30, valueAt(state.incarnations, self, '66:8') === 0 && size(members) > 1)) {
-    state.incarnations = x.wrote(31, put(state.incarnations, self, ring.seq))
+  if (x.asked(36, valueAt(state.incarnations, self, '72:8') === 0 && size(members) > 1)) {
+    state.incarnations = x.wrote(37, put(state.incarnations, self, ring.seq))
   }
 }
 
 /**
- * This machine is below the controller in the stack, so each member sends its snapshot before its status report.
- * (spec/cluster/attributes.mu:70)
+ * This machine is below the controller in the stack, so each member sends its snapshot and its undelivered updates before its
+ * status report. The first transition of the ring therefore sees every value that an agent has set before its result.
+ * (spec/cluster/attributes.mu:77)
  */
 function onSynchronized(x: AttributesWork): void {
   const { self, state } = x
   const snapshot = AttributeSnapshot$({
-    since: valueAt(state.incarnations, self, '71:45'),
-    attributes: valueAt(state.table, self, '71:77'),
+    since: valueAt(state.incarnations, self, '78:45'),
+    attributes: valueAt(state.table, self, '78:77'),
     fenced: state.lastFenced,
   })
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributesOf$({ kind: 'AttributesOf', ring: state.attributeRing, snapshot }),
   }))
+  x.become(38, 'Collecting')
+  for (const [id, p] of pairs(state.updates)) {
+    submit(x, id, p)
+  }
 }
 
-/** spec/cluster/attributes.mu:95 */
+/** spec/cluster/attributes.mu:106 */
 function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): void {
-  const { self, state } = x
+  const { state } = x
   matched: {
     if (msg.kind === 'AttributesOf') {
       const { ring, snapshot } = msg
-      if (x.asked(32, same(ring, state.attributeRing))) {
-        state.snapshots = x.wrote(33, put(state.snapshots, from2, snapshot))
-        if (x.asked(34, subset(state.holders, keysOf(state.snapshots)))) {
+      if (x.asked(39, same(ring, state.attributeRing))) {
+        state.snapshots = x.wrote(40, put(state.snapshots, from2, snapshot))
+        if (x.asked(41, subset(state.holders, keysOf(state.snapshots)))) {
           mergeOfAttributes(x)
         }
         break matched
@@ -301,24 +326,26 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'AttributeSet') {
       const { ring: ring2, id, update, since } = msg
-      if (x.asked(35, same(ring2, state.attributeRing))) {
-        const result = apply(x, update, update.node === from2 || get(state.incarnations, update.node) === since)
-        if (x.asked(36, from2 === self && has(keysOf(state.updates), id))) {
-          conclude(x, id, result)
+      if (x.asked(42, same(ring2, state.attributeRing))) {
+        const one = DeliveredUpdate$({ from: from2, id, pending: PendingUpdate$({ update, since }) })
+        if (x.asked(43, size(state.snapshots) === 0)) {
+          deliver(x, one)
+        } else {
+          state.early = x.wrote(44, append(state.early, one))
         }
         break matched
       }
     }
     if (msg.kind === 'AttributeFlush') {
       const { ring: ring3, name: name2 } = msg
-      if (x.asked(37, same(ring3, state.attributeRing))) {
+      if (x.asked(45, same(ring3, state.attributeRing))) {
         flush(x, name2)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(38, done2)) {
+      if (x.asked(46, done2)) {
         noteFenced(x, node)
         break matched
       }
@@ -330,40 +357,43 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   }
 }
 
-/** spec/cluster/attributes.mu:111 */
+/** spec/cluster/attributes.mu:122 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
-  if (!x.asked(39, order.kind === 'ConfirmFenced')) return x.refuse(39) // the input does not report a fenced node
+  if (!x.asked(47, order.kind === 'ConfirmFenced')) return x.refuse(47) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
-    if (!x.asked(40, !has(state.holders, node))) return x.refuse(40) // the input does not report a fenced node
+    if (!x.asked(48, !has(state.holders, node))) return x.refuse(48) // the input does not report a fenced node
     noteFenced(x, node)
   } else {}
 }
 
-/** spec/cluster/attributes.mu:127 */
+/** spec/cluster/attributes.mu:138 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
+  const known = get(visible(x), update.node)
+  const result: UpdateResult = (known === null
+    ? 'NotMember'
+    : size(known ?? emptyMap<string, NodeAttribute>()) >= mostAttributes &&
+        !has(keysOf(known ?? emptyMap<string, NodeAttribute>()), update.name)
+        ? 'TooMany'
+        : size(state.updates) >= mostPendingUpdates ? 'Congested' : 'Updated') as UpdateResult
+  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
+  if (!x.asked(49, result === 'Updated')) return x.refuse(49) // the update is refused
   state.updates = x.wrote(
-    41,
-    put(state.updates, id, PendingUpdate$({ update, since: get(state.incarnations, update.node) ?? -1 })),
+    50,
+    put(state.updates, id, PendingUpdate$({ update, since: valueAt(state.incarnations, update.node, '147:57') })),
   )
-  if (x.asked(42, state.phase === 'Sharing')) {
-    submit(x, id, valueAt(state.updates, id, '129:38'))
+  if (x.asked(51, state.phase !== 'Suspended')) {
+    submit(x, id, valueAt(state.updates, id, '148:40'))
   }
 }
 
-/** spec/cluster/attributes.mu:131 */
-function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
-  const { state } = x
-  state.updates = x.wrote(43, dropKeys(state.updates, setOf<number>([id])))
-}
-
-/** spec/cluster/attributes.mu:176 */
+/** spec/cluster/attributes.mu:196 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // only the member with the lowest id sends this, once all snapshots have arrived
-  if (!x.asked(44, state.phase === 'Sharing' && self === min(state.holders, '177:39'))) return x.refuse(44)
+  if (!x.asked(52, state.phase === 'Sharing' && self === min(state.holders, '197:39'))) return x.refuse(52)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -372,7 +402,7 @@ function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
 
 /**
  * Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
- * (spec/cluster/attributes.mu:76)
+ * (spec/cluster/attributes.mu:85)
  */
 function mergeOfAttributes(x: AttributesWork): void {
   const { self, state } = x
@@ -401,30 +431,32 @@ function mergeOfAttributes(x: AttributesWork): void {
     }
   }
   publish(x)
-  for (const [id, p] of pairs(state.updates)) {
-    if (x.asked(6, has(void2, self))) {
-      conclude(x, id, 'NotMember')
-    } else {
-      submit(x, id, p)
+  if (x.asked(6, has(void2, self))) {
+    state.updates = x.wrote(7, emptyMap<number, PendingUpdate>())
+  }
+  for (const one of state.early.items) {
+    if (x.asked(8, !has(void2, one.from))) {
+      deliver(x, one)
     }
   }
+  state.early = x.wrote(9, List.of<DeliveredUpdate>())
 }
 
 /**
  * Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
- * (spec/cluster/attributes.mu:116)
+ * (spec/cluster/attributes.mu:127)
  */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(7, has(state.holders, node) && state.phase === 'Sharing')) {
-    state.table = x.wrote(8, put(state.table, node, emptyMap<string, NodeAttribute>()))
+  if (x.asked(10, has(state.holders, node) && state.phase === 'Sharing')) {
+    state.table = x.wrote(11, put(state.table, node, emptyMap<string, NodeAttribute>()))
     publish(x)
-  } else if (x.asked(9, has(keysOf(state.lastShared), node))) {
-    state.lastFenced = x.wrote(10, put(state.lastFenced, node, valueAt(state.lastShared, node, '121:27')))
+  } else if (x.asked(12, has(keysOf(state.lastShared), node))) {
+    state.lastFenced = x.wrote(13, put(state.lastFenced, node, valueAt(state.lastShared, node, '132:27')))
   }
 }
 
-/** spec/cluster/attributes.mu:133 */
+/** spec/cluster/attributes.mu:154 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -433,85 +465,80 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:136 */
-function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
-  const { state } = x
-  state.updates = x.wrote(11, dropKeys(state.updates, setOf<number>([id])))
-  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
+/** spec/cluster/attributes.mu:158 */
+function deliver(x: AttributesWork, one: DeliveredUpdate): void {
+  const { self, state } = x
+  const update = one.pending.update
+  if (x.asked(14, one.from === self)) {
+    state.updates = x.wrote(15, dropKeys(state.updates, setOf<number>([one.id])))
+  }
+  if (x.asked(16, update.node === one.from || get(state.incarnations, update.node) === one.pending.since)) {
+    apply(x, update)
+  }
 }
 
 /**
- * Applies a delivered update. `intended`: it is meant for the node's current incarnation. As in Pacemaker, the first update of a
- * name decides whether it is private, and all nodes share the name's dampening delay.
- * (spec/cluster/attributes.mu:143)
+ * As in Pacemaker, the first update of a name decides whether it is private, and all nodes share the name's dampening delay.
+ * (spec/cluster/attributes.mu:168)
  */
-function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): UpdateResult {
+function apply(x: AttributesWork, update: AttributeUpdate): void {
   const { state } = x
-  if (x.asked(12, !intended || !has(keysOf(state.table), update.node))) {
-    return 'NotMember'
-  }
+  if (!x.asked(17, has(keysOf(state.table), update.node))) return // the node has left
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '146:23'), name2)
-  if (x.asked(13, present === null && size(valueAt(state.table, update.node, '147:33')) >= mostAttributes)) {
-    return 'TooMany'
-  }
+  const present = get(valueAt(state.table, update.node, '171:23'), name2)
+  // other nodes have filled the table meanwhile
+  if (!x.asked(18, present !== null || size(valueAt(state.table, update.node, '172:34')) < mostAttributes)) return
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '149:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '174:23')),
     ),
   ) ??
     blank
   let attribute: NodeAttribute = present ?? alter(like, { current: null, written: null })
-  attribute = alter(attribute, {
-    current: given(
-      update.assignment,
-      it => it.kind === 'Assign' ? it.value : it.kind === 'Unset' ? null : attribute.current,
-    ),
-  })
+  attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(14, put(state.table, key, put(valueAt(state.table, key, '157:5'), name2, attribute)))
+  state.table = x.wrote(19, put(state.table, key, put(valueAt(state.table, key, '178:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
-    if (x.asked(15, has(keysOf(attributes), name2))) {
+    if (x.asked(20, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
-        16,
+        21,
         put(
           state.table,
           n,
           put(
-            valueAt(state.table, n, '159:37'),
+            valueAt(state.table, n, '180:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '159:37'), name2, '159:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '180:37'), name2, '180:37'), { dampen: delay2 }),
           ),
         ),
       )
     }
   }
-  if (x.asked(17, delay2 === 0 || attribute.private)) {
+  if (x.asked(22, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '164:20'), name2, '164:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '185:20'), name2, '185:20'))
   }
-  return 'Updated'
 }
 
 /**
  * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:172)
+ * (spec/cluster/attributes.mu:192)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
-  if (!x.asked(18, !attribute.private && !same(attribute.current, attribute.written))) return
-  if (x.asked(19, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '174:37'))
+  if (!x.asked(23, !attribute.private && !same(attribute.current, attribute.written))) return
+  if (x.asked(24, !has(state.armed, dampening(name2)))) {
+    x.arm(dampening(name2), delay(attribute.dampen, '194:37'))
   }
 }
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:183)
+ * (spec/cluster/attributes.mu:203)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -520,22 +547,22 @@ function flush(x: AttributesWork, name2: string): void {
     const a = get(attributes, name2)
     matched: {
       if (a !== null) {
-        if (x.asked(20, a.current === null)) {
-          state.table = x.wrote(21, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
+        if (x.asked(25, a.current === null)) {
+          state.table = x.wrote(26, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
           break matched
         }
       }
       if (a !== null) {
-        if (x.asked(22, !a.private)) {
+        if (x.asked(27, !a.private)) {
           state.table = x.wrote(
-            23,
+            28,
             put(
               state.table,
               n,
               put(
-                valueAt(state.table, n, '188:40'),
+                valueAt(state.table, n, '208:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '188:40'), name2, '188:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '208:40'), name2, '208:40'), { written: a.current }),
               ),
             ),
           )
@@ -551,11 +578,19 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:196) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:216) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
   x.emit(AttributesAre$({ kind: 'AttributesAre', written: keepPairs(all, (n, values) => size(values) !== 0) }))
+}
+
+/**
+ * The table as queries on this node see it: with its own undelivered updates.
+ * (spec/cluster/attributes.mu:152)
+ */
+function visible({ state }: AttributesReading): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
+  return withUpdates(state.table, new List<AttributeUpdate>(state.updates.values.map(p => p.update)))
 }
 
 const settings: Settings<AttributesConfig> = {
@@ -565,51 +600,59 @@ const settings: Settings<AttributesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 77, column: 5, text: 'become Sharing', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 79, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
-  /* 2 */ { kind: 'assign', file, line: 82, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
-  /* 3 */ { kind: 'assign', file, line: 83, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
-  /* 4 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
-  /* 5 */ { kind: 'assign', file, line: 85, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 6 */ { kind: 'if', file, line: 91, column: 10, text: 'self in void' },
-  /* 7 */ { kind: 'if', file, line: 117, column: 8, text: 'node in holders and phase == Sharing' },
-  /* 8 */ { kind: 'assign', file, line: 118, column: 7, text: 'table[node] := {}', field: 'table' },
-  /* 9 */ { kind: 'if', file, line: 120, column: 15, text: 'node in keys(lastShared)' },
-  /* 10 */ { kind: 'assign', file, line: 121, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 11 */ { kind: 'assign', file, line: 137, column: 5, text: 'updates := updates - { id }', field: 'updates' },
-  /* 12 */ { kind: 'if', file, line: 144, column: 8, text: 'not intended or update.node not in keys(table)' },
-  /* 13 */ { kind: 'if', file, line: 147, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
-  /* 14 */ { kind: 'assign', file, line: 157, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 15 */ { kind: 'if', file, line: 159, column: 10, text: 'name in keys(attributes)' },
-  /* 16 */ { kind: 'assign', file, line: 159, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 17 */ { kind: 'if', file, line: 161, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 18 */ { kind: 'when', file, line: 173, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 19 */ { kind: 'if', file, line: 174, column: 8, text: 'not armed(dampening(name))' },
-  /* 20 */ { kind: 'where', file, line: 187, column: 23, text: 'a.current == None' },
-  /* 21 */ { kind: 'assign', file, line: 187, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 22 */ { kind: 'where', file, line: 188, column: 23, text: 'not a.private' },
-  /* 23 */ { kind: 'assign', file, line: 188, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 24 */ { kind: 'assign', file, line: 57, column: 21, text: 'become Collecting', field: 'phase' },
-  /* 25 */ { kind: 'assign', file, line: 59, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 26 */ { kind: 'assign', file, line: 60, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 27 */ { kind: 'assign', file, line: 61, column: 5, text: 'holders := members', field: 'holders' },
-  /* 28 */ { kind: 'assign', file, line: 62, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 29 */ { kind: 'assign', file, line: 63, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 30 */ { kind: 'if', file, line: 66, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 31 */ { kind: 'assign', file, line: 66, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 32 */ { kind: 'where', file, line: 97, column: 42, text: 'ring == attributeRing' },
-  /* 33 */ { kind: 'assign', file, line: 98, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 34 */ { kind: 'if', file, line: 99, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 35 */ { kind: 'where', file, line: 101, column: 51, text: 'ring == attributeRing' },
-  /* 36 */ { kind: 'if', file, line: 103, column: 12, text: 'from == self and id in keys(updates)' },
-  /* 37 */ { kind: 'where', file, line: 105, column: 40, text: 'ring == attributeRing' },
-  /* 38 */ { kind: 'where', file, line: 106, column: 35, text: 'done' },
-  /* 39 */ { kind: 'when', file, line: 112, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
-  /* 40 */ { kind: 'when', file, line: 112, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
-  /* 41 */ { kind: 'assign', file, line: 128, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
-  /* 42 */ { kind: 'if', file, line: 129, column: 8, text: 'phase == Sharing' },
-  /* 43 */ { kind: 'assign', file, line: 131, column: 27, text: 'updates := updates - { id }', field: 'updates' },
-  /* 44 */ { kind: 'when', file, line: 177, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
+  /* 0 */ { kind: 'assign', file, line: 86, column: 5, text: 'become Sharing', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 88, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
+  /* 2 */ { kind: 'assign', file, line: 91, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
+  /* 3 */ { kind: 'assign', file, line: 92, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
+  /* 4 */ { kind: 'assign', file, line: 93, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
+  /* 5 */ { kind: 'assign', file, line: 94, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 6 */ { kind: 'if', file, line: 99, column: 8, text: 'self in void' },
+  /* 7 */ { kind: 'assign', file, line: 99, column: 23, text: 'updates := {}', field: 'updates' },
+  /* 8 */ { kind: 'if', file, line: 101, column: 10, text: 'one.from not in void' },
+  /* 9 */ { kind: 'assign', file, line: 103, column: 5, text: 'early := []', field: 'early' },
+  /* 10 */ { kind: 'if', file, line: 128, column: 8, text: 'node in holders and phase == Sharing' },
+  /* 11 */ { kind: 'assign', file, line: 129, column: 7, text: 'table[node] := {}', field: 'table' },
+  /* 12 */ { kind: 'if', file, line: 131, column: 15, text: 'node in keys(lastShared)' },
+  /* 13 */ { kind: 'assign', file, line: 132, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 14 */ { kind: 'if', file, line: 160, column: 8, text: 'one.from == self' },
+  /* 15 */ { kind: 'assign', file, line: 160, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
+  /* 16 */ { kind: 'if', file, line: 162, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
+  /* 17 */ { kind: 'when', file, line: 169, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
+  /* 18 */ { kind: 'when', file, line: 172, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
+  /* 19 */ { kind: 'assign', file, line: 178, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 20 */ { kind: 'if', file, line: 180, column: 10, text: 'name in keys(attributes)' },
+  /* 21 */ { kind: 'assign', file, line: 180, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 22 */ { kind: 'if', file, line: 182, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 23 */ { kind: 'when', file, line: 193, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 24 */ { kind: 'if', file, line: 194, column: 8, text: 'not armed(dampening(name))' },
+  /* 25 */ { kind: 'where', file, line: 207, column: 23, text: 'a.current == None' },
+  /* 26 */ { kind: 'assign', file, line: 207, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 27 */ { kind: 'where', file, line: 208, column: 23, text: 'not a.private' },
+  /* 28 */ { kind: 'assign', file, line: 208, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 29 */ { kind: 'assign', file, line: 62, column: 21, text: 'become Suspended', field: 'phase' },
+  /* 30 */ { kind: 'assign', file, line: 64, column: 5, text: 'become Suspended', field: 'phase' },
+  /* 31 */ { kind: 'assign', file, line: 65, column: 5, text: 'early := []', field: 'early' },
+  /* 32 */ { kind: 'assign', file, line: 66, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 33 */ { kind: 'assign', file, line: 67, column: 5, text: 'holders := members', field: 'holders' },
+  /* 34 */ { kind: 'assign', file, line: 68, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 35 */ { kind: 'assign', file, line: 69, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 36 */ { kind: 'if', file, line: 72, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 37 */ { kind: 'assign', file, line: 72, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 38 */ { kind: 'assign', file, line: 80, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 39 */ { kind: 'where', file, line: 108, column: 42, text: 'ring == attributeRing' },
+  /* 40 */ { kind: 'assign', file, line: 109, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 41 */ { kind: 'if', file, line: 110, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 42 */ { kind: 'where', file, line: 112, column: 51, text: 'ring == attributeRing' },
+  /* 43 */ { kind: 'if', file, line: 114, column: 12, text: 'snapshots == {}' },
+  /* 44 */ { kind: 'assign', file, line: 114, column: 52, text: 'early := append(early, one)', field: 'early' },
+  /* 45 */ { kind: 'where', file, line: 116, column: 40, text: 'ring == attributeRing' },
+  /* 46 */ { kind: 'where', file, line: 117, column: 35, text: 'done' },
+  /* 47 */ { kind: 'when', file, line: 123, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
+  /* 48 */ { kind: 'when', file, line: 123, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
+  /* 49 */ { kind: 'when', file, line: 146, column: 10, text: 'result == Updated', reason: 'the update is refused' },
+  /* 50 */ { kind: 'assign', file, line: 147, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: incarnations[update.node])', field: 'updates' },
+  /* 51 */ { kind: 'if', file, line: 148, column: 8, text: 'phase != Suspended' },
+  /* 52 */ { kind: 'when', file, line: 197, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -626,38 +669,31 @@ const rules: Rules<AttributesConfig, AttributesState> = {
     { name: 'lastFenced', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'updates', shape: { kind: 'map', key: { kind: 'int' }, of: PendingUpdateShape }, durable: false },
     { name: 'snapshots', shape: { kind: 'map', key: { kind: 'node' }, of: AttributeSnapshotShape }, durable: false },
+    { name: 'early', shape: { kind: 'list', of: DeliveredUpdateShape }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<AttributesState, Open<AttributesState>>(before, write),
 }
 
-/** spec/cluster/attributes.mu:32 */
+/** spec/cluster/attributes.mu:34 */
 export const Attributes: Machine<AttributesConfig, AttributesState, {
-  hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | WithdrawUpdate,
-  emits: Announce | AttributeUpdated | AttributesAre,
+  hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute,
+  emits: Announce | AttributesAre | AttributeUpdated,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '8a7e0e19a0084d5e4b8b5f2d7a4754290576016843dd0e7b4b54640345044af0',
+  hash: 'c61987fa8ed6b860656a14c8063821b73e63af1ed00278fa380283fdc9cbfd1f',
   config: settings.fields,
-  phases: ['Collecting', 'Sharing'],
+  phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,
   timers: [{ kind: 'record', name: 'dampening', tag: true, fields: [{ name: 'name', shape: { kind: 'text' } }] }],
   receives: [],
-  hears: [
-    TransitionalShape,
-    RegularShape,
-    SynchronizedShape,
-    AnnouncedShape,
-    ObeyShape,
-    UpdateAttributeShape,
-    WithdrawUpdateShape,
-  ],
+  hears: [TransitionalShape, RegularShape, SynchronizedShape, AnnouncedShape, ObeyShape, UpdateAttributeShape],
   sends: [],
-  emits: [AnnounceShape, AttributeUpdatedShape, AttributesAreShape],
+  emits: [AnnounceShape, AttributesAreShape, AttributeUpdatedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -46,14 +46,23 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
+import { type CleanupRequest, afterCleanup, ownProbesDue, resourcesOf, withoutCleanedUp } from '../cluster/cleanup.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
   FencingOverShape,
   type Reappeared,
   ReappearedShape,
+  type RebootBegan,
+  RebootBeganShape,
+  type RebootSettled,
+  RebootSettledShape,
   type Request,
   RequestShape,
+  type SwitchedOffLate,
+  SwitchedOffLateShape,
+  type TargetRuns,
+  TargetRunsShape,
 } from '../cluster/fencer.ts'
 import {
   type AllKnowSatellites,
@@ -75,8 +84,6 @@ import {
   ClockShape,
   type Cluster,
   ClusterShape,
-  type CompareParameters,
-  CompareParametersShape,
   type Departing,
   DepartingShape,
   type Directed,
@@ -104,10 +111,7 @@ import {
   type Obey,
   ObeyShape,
   type Order,
-  type ParametersCompared,
-  ParametersComparedShape,
   type Place,
-  PlaceShape,
   type Planned,
   PlannedShape,
   type Proceed,
@@ -169,20 +173,19 @@ import {
 } from '../cluster/nodelist.ts'
 import {
   type Ending,
-  type Instance,
-  InstanceShape,
   type Job,
   JobShape,
   type Own,
   OwnShape,
-  afterCleanup,
   busy,
   cancelsMonitors,
   emptyHistory,
   failed,
+  historyOf,
   isConfigured,
+  isMonitorEntry,
   isProbe,
-  keptByCleanup,
+  jobFor,
   mustRecord,
   nodeHistoryOf,
   outcomesOf,
@@ -209,6 +212,7 @@ import {
   isOnline,
   withNodeHistory,
 } from '../cluster/peers.ts'
+import { probesFirst } from '../cluster/probes-first.ts'
 import {
   type StepIndex,
   StepIndexShape,
@@ -218,8 +222,7 @@ import {
   withBegun,
   withoutStep,
 } from '../cluster/progress.ts'
-import { lineage } from '../cluster/recovery.ts'
-import { outdatedOn, withReloads } from '../cluster/reload.ts'
+import { comparisonsDue } from '../cluster/reload.ts'
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
 import { rosterOf } from '../cluster/roster.ts'
@@ -231,7 +234,6 @@ import {
   fencingIn,
   hostOf,
   isUnblocked,
-  promotingAfterProbes,
   readySteps,
   runScheduler,
   unabortable,
@@ -248,7 +250,7 @@ import {
   underDeadman,
   urgentSteps,
 } from '../cluster/ticket-loss.ts'
-import type { Cib, History } from '../policy/cib.ts'
+import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
@@ -280,6 +282,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  *
  * - `status-exchange`: rebuilds the status on a new ring.
  * - `results`: records the results of operations and fencing.
+ * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
  * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
  * - `shutdown`: shuts a node down cleanly.
@@ -306,6 +309,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
  * - No resource is started without quorum: `withQuorum`, in `ClusterPart` and `FrozenProbe`.
  * - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
+ * - Nothing healthy is stopped or fenced: `cluster/disruptions`, in `PairFaults` and cluster/models/ordinary-day.
  * - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
  *
  * Vocabulary: a `Node` is a corosync node id, and a *host* is the index of a node in the CIB's node list. A `NodeHistory` is one node's
@@ -317,7 +321,7 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:64)
+ * (spec/cluster/controller.mu:66)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -333,11 +337,13 @@ const HasQuorum$ = maker<CibWord>('kind', 'now')
 const Announce$ = maker<Announce>('kind', 'word')
 const Enough$ = maker<CibWord>('kind')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
+const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
 const Ran$ = maker<CibWord>('kind', 'job', 'ending')
+const RebootReported$ = maker<CibWord>('kind', 'ring', 'node')
+const RebootOver$ = maker<CibWord>('kind', 'node')
 const Ticks$ = maker<CibWord>('kind', 'now')
 const Lists$ = maker<CibWord>('kind', 'snapshot')
-const CanReload$ = maker<CibWord>('kind', 'place', 'instances')
 const Reappeared$ = maker<Reappeared>('kind', 'node')
 const Retire$ = maker<Order>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
@@ -350,7 +356,7 @@ const Report$ = maker<Report>(
   'panics',
   'now',
   'own',
-  'cleanups',
+  'rebooting',
   'unprobed',
   'absences',
   'seen',
@@ -360,25 +366,24 @@ const Brings$ = maker<CibWord>('kind', 'ring', 'report')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
-const Instance$ = maker<Instance>('name', 'number')
 const Dismiss$ = maker<Directive>('kind')
 const FencedAlive$ = maker<FencedAlive>('kind')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
 const MarkUnfenced$ = maker<Directive>('kind')
+const StillRunning$ = maker<CibWord>('kind', 'ring', 'fencer')
 const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
-const ForgiveFailures$ = maker<Directive>('kind', 'name')
-const EraseHistories$ = maker<Directive>('kind', 'names', 'kept')
+const ApplyCleanup$ = maker<Directive>('kind', 'cleanup', 'names')
 const Expecting$ = maker<Expecting>('kind', 'satellites', 'unclean', 'acting', 'wait', 'redefined')
 const Directed$ = maker<Directed>('kind', 'node', 'directive')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
-const CompareParameters$ = maker<CompareParameters>('kind', 'place', 'instances')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
-const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place')
+const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place', 'deferred')
 const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
 const CancelJob$ = maker<Directive>('kind', 'job')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
+const ForgiveFailures$ = maker<Directive>('kind', 'name')
 const ForgetHistory$ = maker<Directive>('kind', 'name')
 const Departing$ = maker<Departing>('kind', 'vacant')
 const Barrier$ = maker<Order>('kind')
@@ -394,8 +399,6 @@ export interface ControllerConfig {
   readonly joining: number
   /** How long a node without active resources waits for the ring to accept its shutdown request. */
   readonly parting: number
-  /** Whether the runtime answers `CompareParameters`. If not, every change of parameters causes a restart. */
-  readonly reloads: boolean
   /**
    * The limit on probes and starts in flight per node, which must be equal on all members. It bounds how many of them an aborted
    * transition has to wait for.
@@ -441,8 +444,10 @@ export interface ControllerState {
   readonly fenced: SortedSet<NodeId>
   /** The transition has completed this node's shutdown. */
   readonly released: boolean
-  /** For each node, the resources whose history the next complete transition erases and probes again. */
-  readonly cleanups: SortedMap<NodeId, SortedSet<string>>
+  /**
+   * The nodes that this node's fencer may be rebooting, each with the sequence number of the ring on which it called the device.
+   */
+  readonly rebooting: SortedMap<NodeId, number>
   /** The latest transient attributes from `AttributesChanged`. */
   readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
   /**
@@ -467,10 +472,6 @@ export interface ControllerState {
   readonly routes: SortedMap<number, Route>
   /** A migration may still arrive from an unclean node that this transition does not fence. */
   readonly exposed: boolean
-  /** Members whose `CanReload` is outstanding, with the sequence number at which they were asked. */
-  readonly comparing: SortedMap<NodeId, Place>
-  /** The answers: for each member, the instances that can reload instead of restarting. */
-  readonly reloadable: SortedMap<NodeId, SortedSet<Instance>>
   /**
    * Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
    */
@@ -523,7 +524,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
     released: false,
-    cleanups: emptyMap<NodeId, SortedSet<string>>(),
+    rebooting: emptyMap<NodeId, number>(),
     attributes: emptyMap<NodeId, SortedMap<string, AttributeValue>>(),
     doubted: emptySet<string>(),
     doubts: emptySet<string>(),
@@ -535,8 +536,6 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     lasting: emptySet<number>(),
     routes: emptyMap<number, Route>(),
     exposed: false,
-    comparing: emptyMap<NodeId, Place>(),
-    reloadable: emptyMap<NodeId, SortedSet<Instance>>(),
     partial: false,
     waits: false,
     delays: emptyMap<number, number>(),
@@ -567,7 +566,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     reports: state.reports,
     fenced: state.fenced,
     released: state.released,
-    cleanups: state.cleanups,
+    rebooting: state.rebooting,
     attributes: state.attributes,
     doubted: state.doubted,
     doubts: state.doubts,
@@ -579,8 +578,6 @@ function copy(state: ControllerState): Open<ControllerState> {
     lasting: state.lasting,
     routes: state.routes,
     exposed: state.exposed,
-    comparing: state.comparing,
-    reloadable: state.reloadable,
     partial: state.partial,
     waits: state.waits,
     delays: state.delays,
@@ -628,14 +625,6 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   }
   if (phase !== 'Acting' && !same(state.exposed, first.exposed)) {
     state.exposed = first.exposed
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.comparing, first.comparing)) {
-    state.comparing = first.comparing
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.reloadable, first.reloadable)) {
-    state.reloadable = first.reloadable
     settled = true
   }
   if (phase !== 'Acting' && !same(state.partial, first.partial)) {
@@ -695,7 +684,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Waiting', () => onlyFor(
         'word',
-        ['Brings', 'InDoubt', 'HasQuorum', 'Ran', 'Fenced', 'Lists'],
+        ['Brings', 'InDoubt', 'HasQuorum', 'Ran', 'Fenced', 'RebootReported', 'StillRunning', 'RebootOver', 'Lists'],
         'the message is for another machine, or its sender\'s report will cover it',
         (x, { body }) => onAnnouncedInWaiting(x, body as Announced),
       ))
@@ -703,6 +692,9 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .exhaustive())
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
+    .with('RebootBegan', () => (x, { body }) => onRebootBegan(x, body as RebootBegan))
+    .with('SwitchedOffLate', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
+    .with('RebootSettled', () => (x, { body }) => onRebootSettled(x, body as RebootSettled))
     .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
     .with('ShareNodelist', () => (x, { body }) => onShareNodelist(x, body as ShareNodelist))
     .with('Obey', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -711,7 +703,6 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .exhaustive())
     .with('TicketsAre', () => (x, { body }) => onTicketsAre(x, body as TicketsAre))
     .with('AttributesAre', () => (x, { body }) => onAttributesAre(x, body as AttributesAre))
-    .with('ParametersCompared', () => (x, { body }) => onParametersCompared(x, body as ParametersCompared))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('RemoteFound', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Acting', () => (x, { body }) => onRemoteFound(x, body as RemoteFound))
@@ -743,22 +734,22 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:185 */
+/** spec/cluster/controller.mu:181 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:186 */
+/** spec/cluster/controller.mu:182 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(160, probes)
+  state.inherited = x.wrote(153, probes)
 }
 
-/** spec/cluster/controller.mu:187 */
+/** spec/cluster/controller.mu:183 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(161, alter(state.replica, { cluster }))
+  state.replica = x.wrote(154, alter(state.replica, { cluster }))
 }
 
 /**
@@ -768,15 +759,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(162, emptySet<NodeId>())
+  state.members = x.wrote(155, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(163, installed)
-  state.members = x.wrote(164, all)
+  state.ring = x.wrote(156, installed)
+  state.members = x.wrote(157, all)
 }
 
 /**
@@ -787,11 +778,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    165,
+    158,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(166, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(159, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -804,39 +795,39 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(167, now !== state.quorate)) return x.refuse(167) // the value is unchanged
-  state.quorate = x.wrote(168, now)
-  if (x.asked(169, has(keysOf(state.reports), self))) {
+  if (!x.asked(160, now !== state.quorate)) return x.refuse(160) // the value is unchanged
+  state.quorate = x.wrote(161, now)
+  if (x.asked(162, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:157 */
+/** spec/cluster/controller/status-exchange.mu:155 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    170,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:158:18'),
-  )) return x.refuse(170)
+    163,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
+  )) return x.refuse(163)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:192)
+ * (spec/cluster/controller.mu:188)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(171, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(172, put(state.reports, from2, report))
-        if (x.asked(173, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(164, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(165, put(state.reports, from2, report))
+        if (x.asked(166, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(174, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(167, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -844,31 +835,31 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(175, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(176, union(state.doubts, resources))
+      if (x.asked(168, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(169, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(177, has(keysOf(state.reports), from2))) {
+      if (x.asked(170, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          178,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '200:53'), { quorate: now })),
+          171,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '196:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(179, has(keysOf(state.reports), from2))) {
+      if (x.asked(172, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          180,
+          173,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '201:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '202:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '197:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '198:9').own, job, ending),
             }),
           ),
         )
@@ -877,18 +868,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(181, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(174, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          182,
+          175,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '207:9'), {
+            alter(valueAt(state.reports, from2, '203:9'), {
               absences: put(
-                valueAt(state.reports, from2, '207:9').absences,
+                valueAt(state.reports, from2, '203:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '207:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '203:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -896,9 +887,30 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(183, from2 === self)) {
-          state.fenced = x.wrote(184, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(176, from2 === self)) {
+          state.fenced = x.wrote(177, without(state.fenced, setOf<NodeId>([node])))
         }
+        break matched
+      }
+    }
+    if (msg.kind === 'RebootReported') {
+      const { ring: theirs3, node: node2 } = msg
+      if (x.asked(178, same(theirs3, state.ring))) {
+        answerReboot(x, node2, from2)
+        break matched
+      }
+    }
+    if (msg.kind === 'StillRunning') {
+      const { ring: theirs4, fencer } = msg
+      if (x.asked(179, same(theirs4, state.ring) && fencer === self)) {
+        x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
+        break matched
+      }
+    }
+    if (msg.kind === 'RebootOver') {
+      const { node: node3 } = msg
+      if (x.asked(180, has(keysOf(state.reports), from2))) {
+        endReboot(x, node3, from2)
         break matched
       }
     }
@@ -916,10 +928,10 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:216)
+ * (spec/cluster/controller.mu:215)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
-  const { state } = x
+  const { self, state } = x
   matched: {
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
@@ -928,14 +940,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(185, done2)) {
+      if (x.asked(181, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(186, done3)) {
+      if (x.asked(182, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -947,39 +959,52 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(187, has(keysOf(state.reports), from2))) {
+      if (x.asked(183, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          188,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '223:9'), { quorate: now })),
+          184,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '222:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
       }
     }
-    if (msg.kind === 'CanReload') {
-      const { place: asked, instances } = msg
-      if (x.asked(189, same(get(state.comparing, from2), asked))) {
-        state.comparing = x.wrote(190, dropKeys(state.comparing, setOf<NodeId>([from2])))
-        state.reloadable = x.wrote(191, put(state.reloadable, from2, instances))
+    if (msg.kind === 'RebootReported') {
+      const { ring: theirs, node: node3 } = msg
+      if (x.asked(185, same(theirs, state.ring))) {
+        answerReboot(x, node3, from2)
+        break matched
+      }
+    }
+    if (msg.kind === 'StillRunning') {
+      const { ring: theirs2, fencer } = msg
+      if (x.asked(186, same(theirs2, state.ring) && fencer === self)) {
+        x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
+        break matched
+      }
+    }
+    if (msg.kind === 'RebootOver') {
+      const { node: node4 } = msg
+      if (x.asked(187, has(keysOf(state.reports), from2))) {
+        endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       state.replica = x.wrote(
-        192,
+        188,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(193, size(state.index.flying) === 0)) {
+      if (x.asked(189, size(state.index.flying) === 0)) {
         abortTransition(x, 'time has advanced, so failures may have expired')
       }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(194, false)
-      state.fresh = x.wrote(195, false)
+      state.waits = x.wrote(190, false)
+      state.fresh = x.wrote(191, false)
       break matched
     }
     {
@@ -992,25 +1017,48 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:95)
+ * (spec/cluster/controller/results.mu:88)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(196, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(196)
-  state.own = x.wrote(197, afterResult(x, state.own, job, ending))
+  if (!x.asked(192, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(192)
+  state.own = x.wrote(193, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:102)
+ * (spec/cluster/controller/results.mu:95)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(198, done2 && action !== 'on')) {
-    state.fenced = x.wrote(199, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(194, done2 && action !== 'on')) {
+    state.fenced = x.wrote(195, union(state.fenced, setOf<NodeId>([node])))
   }
+}
+
+/** spec/cluster/controller/reboots.mu:11 */
+function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
+  const { state } = x
+  state.rebooting = x.wrote(196, put(state.rebooting, node, state.ring.seq))
+}
+
+/** spec/cluster/controller/reboots.mu:12 */
+function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
+  const { state } = x
+  // no reboot of a member awaits confirmation
+  if (!x.asked(197, has(state.rebooting, node) && has(state.members, node))) return x.refuse(197)
+  x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
+}
+
+/** spec/cluster/controller/reboots.mu:16 */
+function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
+  const { state } = x
+  if (x.asked(198, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+    x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
+  }
+  state.rebooting = x.wrote(199, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1029,7 +1077,7 @@ function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:18 */
+/** spec/cluster/controller/requests.mu:16 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1038,25 +1086,31 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
     if (order.kind === 'CleanUp') {
-      const { resource } = order
-      cleanUp(x, resource, online(x))
+      const { cleanup } = order
+      cleanUp(x, cleanup)
       break matched
     }
-    if (order.kind === 'CleanUpOn') {
-      const { resource: resource2, node } = order
-      cleanUp(x, resource2, intersect(online(x), setOf<NodeId>([node])))
-      break matched
+    if (order.kind === 'FailResource') {
+      const { resource, node } = order
+      if (x.asked(201, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+        failResource(
+          x,
+          resource,
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:22:9'),
+        )
+        break matched
+      }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(201, !has(online(x), node2))) {
+      if (x.asked(202, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(202, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(203, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1076,63 +1130,58 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(203, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(204, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:90 */
+/** spec/cluster/controller/requests.mu:75 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(204, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(205, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    205,
+    206,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(206, state.phase === 'Acting')) {
+  if (x.asked(207, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:96 */
+/** spec/cluster/controller/requests.mu:81 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(207, !same(written, state.attributes))) return x.refuse(207) // nothing has changed
-  state.attributes = x.wrote(208, written)
+  if (!x.asked(208, !same(written, state.attributes))) return x.refuse(208) // nothing has changed
+  state.attributes = x.wrote(209, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(209, state.phase === 'Acting')) {
+  if (x.asked(210, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:103 */
-function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
-  x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
-}
-
-/** spec/cluster/controller/requests.mu:107 */
+/** spec/cluster/controller/requests.mu:88 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(210, state.phase === 'Acting')) return x.refuse(210)
+  if (!x.asked(211, state.phase === 'Acting')) return x.refuse(211)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:112:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        211,
+        212,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -1159,7 +1208,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    212,
+    213,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1180,9 +1229,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(213, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(214, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(214, true)
+  state.held = x.wrote(215, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1193,10 +1242,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(215, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(215)
+  if (!x.asked(216, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(216)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    216,
+    217,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1212,7 +1261,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      217,
+      218,
       hostOf(
         valueAt(
           state.steps,
@@ -1225,7 +1274,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(218, true)
+  state.held = x.wrote(219, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1236,11 +1285,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    219,
+    220,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    220,
+    221,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1264,19 +1313,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(221, state.held || !same(without2, state.unheard))) return x.refuse(221)
-  if (x.asked(222, !same(without2, state.unheard))) {
+  if (!x.asked(222, state.held || !same(without2, state.unheard))) return x.refuse(222)
+  if (x.asked(223, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(223, false)
-  state.unheard = x.wrote(224, without2)
+  state.held = x.wrote(224, false)
+  state.unheard = x.wrote(225, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(225, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(225) // the request is not a shutdown
+  if (!x.asked(226, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(226) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1289,7 +1338,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(226, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(227, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1302,7 +1351,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(227, id === shutdownBarrierId)) return x.refuse(227) // the answer is for the runtime
+  if (!x.asked(228, id === shutdownBarrierId)) return x.refuse(228) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1322,7 +1371,7 @@ function suspend(x: ControllerWork): void {
  * (spec/cluster/controller/status-exchange.mu:50)
  */
 function sendStatusReport(x: ControllerWork): void {
-  const { self, state } = x
+  const { state } = x
   if (!x.asked(3, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
@@ -1370,7 +1419,7 @@ function sendStatusReport(x: ControllerWork): void {
     panics: cib.panics,
     now: cib.now,
     own: state.own,
-    cleanups: get(state.cleanups, self) ?? emptySet<string>(),
+    rebooting: state.rebooting,
     unprobed: keysOf(state.inherited),
     absences,
     seen: dropKeys(state.seen, state.members),
@@ -1456,40 +1505,34 @@ function buildStatus(x: ControllerWork): void {
     }
   }
   state.asOf = x.wrote(16, state.seen)
-  state.cleanups = x.wrote(
-    17,
-    mapOf<NodeId, SortedSet<string>>(
-      pairs(state.reports).filter(([n2, r3]) => size(r3.cleanups) !== 0).map(([n2, r3]) => [n2, r3.cleanups] as const),
-    ),
-  )
-  state.doubted = x.wrote(18, state.doubts)
-  state.doubts = x.wrote(19, emptySet<string>())
+  state.doubted = x.wrote(17, state.doubts)
+  state.doubts = x.wrote(18, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r4 => r4.now, [], 'spec/cluster/controller/status-exchange.mu:123:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:122:16'),
   })
-  cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
+  cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:125:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:124:51'),
     ),
   })
   state.replica = x.wrote(
-    20,
+    19,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    21,
-    state.reports.values.every(r6 => r6.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
+    20,
+    state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(22, state.waits)) {
+  if (x.asked(21, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(23, false)
+    state.fresh = x.wrote(22, false)
   }
   state.reports = x.wrote(
-    24,
-    mapValues(state.reports, (r7, n3) => withoutConsumedFields(r7, has(keysOf(state.replica.cluster.hosts), n3))),
+    23,
+    mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   updateQuorum(x)
   afterEvent(x)
@@ -1497,19 +1540,19 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:149)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:147)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    25,
+    24,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(26, quorum(x))) {
+  if (x.asked(25, quorum(x))) {
     state.replica = x.wrote(
-      27,
+      26,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
@@ -1520,19 +1563,19 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:246) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:244) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    28,
+    27,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '247:56'), now),
-            '247:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '245:56'), now),
+            '245:5',
           ),
         }),
       }),
@@ -1548,9 +1591,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(29, has(keysOf(state.reports), from2))) {
+    if (x.asked(28, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        30,
+        29,
         put(
           state.reports,
           from2,
@@ -1568,7 +1611,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   } else {
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, ending))
     state.replica = x.wrote(
-      31,
+      30,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -1581,91 +1624,63 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:25:52'))
     )
     finish(x, mine)
-    if (x.asked(32, size(mine) !== 0 && !failed(job, ending))) {
+    if (x.asked(31, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
     }
-    if (x.asked(33, has(keysOf(state.reloadable), from2))) {
-      followReload(x, from2, job)
+    if (x.asked(32, job.task === 'demote' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable')) {
+      abortTransition(x, 'a demotion has replaced a reload')
     }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(34, job.task !== 'notify')) return
-    if (x.asked(35, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+    if (!x.asked(33, job.task !== 'notify')) return
+    if (x.asked(34, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
       abortTransition(x, 'an operation had an unexpected result')
     }
   }
 }
 
 /**
- * Removes a reloaded instance from `reloadable`, and aborts the transition if the instance was demoted instead.
- * (spec/cluster/controller/results.mu:39)
- */
-function followReload(x: ControllerWork, node: NodeId, job: Job): void {
-  const { state } = x
-  const instance = Instance$({ name: job.name, number: job.number })
-  if (x.asked(36, job.task === 'reload-agent')) {
-    state.reloadable = x.wrote(
-      37,
-      put(
-        state.reloadable,
-        node,
-        without(
-          valueAt(state.reloadable, node, 'spec/cluster/controller/results.mu:41:57'),
-          setOf<Instance>([instance]),
-        ),
-      ),
-    )
-  }
-  if (x.asked(
-    38,
-    job.task === 'demote' && has(valueAt(state.reloadable, node, 'spec/cluster/controller/results.mu:43:45'), instance),
-  )) {
-    abortTransition(x, 'a demotion has replaced a reload')
-  }
-}
-
-/**
  * After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:50)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:43)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
-  if (x.asked(39, job.task === 'migrate_to')) {
-    state.lasting = x.wrote(40, union(state.lasting, arrivals(state.steps, job)))
+  if (x.asked(35, job.task === 'migrate_to')) {
+    state.lasting = x.wrote(36, union(state.lasting, arrivals(state.steps, job)))
   }
-  if (!x.asked(41, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(37, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    42,
+    38,
     !pairs(state.steps).some(
       ([id, s]) => concerns(s, names) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
     ),
   )) return
-  if (x.asked(43, !state.stale)) {
-    state.doubted = x.wrote(44, without(state.doubted, names))
+  if (x.asked(39, !state.stale)) {
+    state.doubted = x.wrote(40, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:60)
+ * (spec/cluster/controller/results.mu:53)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:63:13')
+  state.fenced = x.wrote(41, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(42, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:56:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    47,
+    43,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:65:46')),
-            'spec/cluster/controller/results.mu:65:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:58:46')),
+            'spec/cluster/controller/results.mu:58:5',
           ),
         }),
       }),
@@ -1673,28 +1688,28 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(48, alive || size(over) === 0)) {
+  if (x.asked(44, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(49, node === self)) {
+  if (x.asked(45, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:83) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:76) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    50,
+    46,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:84:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:77:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:86:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:79:13')
   finish(
     x,
     setOf<number>(
@@ -1706,14 +1721,43 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(51, node === self)) {
-    state.own = x.wrote(52, withUnfencedMark(state.own))
+  if (x.asked(47, node === self)) {
+    state.own = x.wrote(48, withUnfencedMark(state.own))
   }
+}
+
+/** spec/cluster/controller/reboots.mu:27 */
+function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
+  const { self, state } = x
+  if (x.asked(49, node === self)) {
+    x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
+  }
+}
+
+/** spec/cluster/controller/reboots.mu:30 */
+function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
+  const { state } = x
+  if (x.asked(50, has(beingRebooted(x), node))) {
+    abortTransition(x, 'a member may run resources again')
+  }
+  state.reports = x.wrote(
+    51,
+    put(
+      state.reports,
+      fencer,
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:32:5'), {
+        rebooting: dropKeys(
+          valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:32:34').rebooting,
+          setOf<NodeId>([node]),
+        ),
+      }),
+    ),
+  )
 }
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:37)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:38)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -1726,100 +1770,47 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:42:30'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:43:30'),
     action,
   ), { delay: 0, barred: unusable })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/**
- * Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
- * The resource need not be configured any more. (spec/cluster/controller/requests.mu:48)
- */
-function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
+/** spec/cluster/controller/requests.mu:47 */
+function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
-  const cib = state.replica.cluster.cib
-  const names = union(
-    setOf<string>([resource]),
-    setOf<string>(
-      indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(
-          p => itemAt(cib.resources, p, 'spec/cluster/controller/requests.mu:55:46').name === resource
-        )
-      ).map(e => itemAt(cib.resources, e, 'spec/cluster/controller/requests.mu:53:11').name),
-    ),
-  )
-  for (const name2 of names.items) {
-    if (x.asked(53, has(nodes, self))) {
-      state.own = x.wrote(54, withFailuresCleared(state.own, name2))
-    }
-    for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
-      setHostHistory(x, h, withFailuresCleared(hostHistory(x, h), name2))
-      commandSatellite(x, h, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-    }
+  const names = resourcesOf(cleanup, state.replica.cluster.cib)
+  const nodes = only(online(x), n => (cleanup.node ?? n) === n)
+  if (x.asked(52, has(nodes, self))) {
+    state.own = x.wrote(53, afterCleanup(state.own, cleanup, names))
   }
-  state.cleanups = x.wrote(
-    55,
-    merge(
-      state.cleanups,
-      mapOf<NodeId, SortedSet<string>>(
-        nodes.items.map(n => [n, union(get(state.cleanups, n) ?? emptySet<string>(), names)] as const),
-      ),
-    ),
-  )
+  for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
+    setHostHistory(x, h, afterCleanup(hostHistory(x, h), cleanup, names))
+    commandSatellite(x, h, ApplyCleanup$({ kind: 'ApplyCleanup', cleanup, names }))
+  }
   abortTransition(x, 'a resource was cleaned up')
 }
 
 /**
- * Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
- * resource could be removed or changed in between, and would never be found.
- * (spec/cluster/controller/requests.mu:70)
+ * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
+ * (spec/cluster/controller/requests.mu:59)
  */
-function eraseHistories(x: ControllerWork): void {
-  const { self, state } = x
-  const cib = state.replica.cluster.cib
-  state.own = x.wrote(
-    56,
-    afterCleanup(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib),
-  )
-  for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, keysOf(state.cleanups)))) {
-    commandSatellite(
-      x,
-      h,
-      EraseHistories$({
-        kind: 'EraseHistories',
-        names: valueAt(state.cleanups, n, 'spec/cluster/controller/requests.mu:76:31'),
-        kept: keptByCleanup(
-          hostHistory(x, h),
-          valueAt(state.cleanups, n, 'spec/cluster/controller/requests.mu:76:80'),
-          underDeadman(cib),
-          cib,
-        ),
-      }),
-    )
-    setHostHistory(
-      x,
-      h,
-      afterCleanup(
-        hostHistory(x, h),
-        valueAt(state.cleanups, n, 'spec/cluster/controller/requests.mu:78:54'),
-        underDeadman(cib),
-        cib,
-      ),
-    )
+function failResource(x: ControllerWork, resource: string, host: number): void {
+  for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
+    beginOperation(x, host, jobFor(history, 'asyncmon', 0), null)
   }
-  state.cleanups = x.wrote(57, keepKeys(state.cleanups, state.unheard))
+  abortTransition(x, 'an operator has reported a failure')
 }
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:84)
+ * (spec/cluster/controller/requests.mu:69)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(58, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(54, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    59,
+    55,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -1829,12 +1820,12 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:123)
+ * (spec/cluster/controller/requests.mu:104)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(60, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(61, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(56, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(57, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1843,58 +1834,54 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(62, has(keysOf(before2.hosts), n))) {
+    if (x.asked(58, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
-        'spec/cluster/controller/requests.mu:135:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:116:36'),
+        'spec/cluster/controller/requests.mu:116:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:118:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:136:9',
+          'spec/cluster/controller/requests.mu:117:9',
         ),
       })
-    } else if (x.asked(63, has(keysOf(state.reports), n))) {
+    } else if (x.asked(59, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:122:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:122:48').own,
           ),
-          'spec/cluster/controller/requests.mu:141:9',
+          'spec/cluster/controller/requests.mu:122:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(64, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(60, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      65,
+      61,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:127:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(66, indexOf(state.steps))
-  }
-  if (x.asked(67, size(changed) !== 0)) {
-    state.comparing = x.wrote(68, emptyMap<NodeId, Place>())
-    state.reloadable = x.wrote(69, emptyMap<NodeId, SortedSet<Instance>>())
+    state.index = x.wrote(62, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(70, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.replica = x.wrote(63, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
 /**
@@ -1905,13 +1892,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(71, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(64, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    72,
+    65,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(73, true)
+  state.held = x.wrote(66, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -1929,7 +1916,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(74, has(state.remotes, host))) {
+  if (x.asked(67, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -1946,47 +1933,47 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(75, node === self)) {
+    if (x.asked(68, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(76, node === self)) return // another node shuts down
-    state.own = x.wrote(77, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(69, node === self)) return // another node shuts down
+    state.own = x.wrote(70, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:28)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:31)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(78, true)
+  state.stale = x.wrote(71, true)
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:31)
+ * (spec/cluster/controller/transition.mu:34)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    79,
+    72,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:32:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:35:28'),
       }),
     }),
   )
   advance(x)
-  if (x.asked(80, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(73, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(81, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(74, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2001,35 +1988,32 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:48)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:51)
  */
 function advance(x: ControllerWork): void {
-  const { config, state } = x
-  if (!x.asked(82, !state.waits)) return // the starting cluster still waits for its nodes
-  if (x.asked(83, state.stale)) {
+  const { state } = x
+  if (!x.asked(75, !state.waits)) return // the starting cluster still waits for its nodes
+  if (x.asked(76, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(84, !state.held)) return // satellites have yet to report
-  if (x.asked(85, state.stale && config.reloads && !underWay(x))) {
-    compareParameters(x)
+  if (!x.asked(77, !state.held)) return // satellites have yet to report
+  if (x.asked(78, state.stale && !underWay(x))) {
+    examineResources(x)
   }
-  if (x.asked(
-    86,
-    state.stale && (!underWay(x) && size(state.comparing) === 0 || mayRunWithoutTicket(state.replica.cluster.cib)),
-  )) {
+  if (x.asked(79, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
     computeTransition(x)
   }
-  if (x.asked(87, state.stale)) {
-    state.due = x.wrote(88, emptySet<number>())
-    state.backlog = x.wrote(89, emptyMap<number, List<number>>())
+  if (x.asked(80, state.stale)) {
+    state.due = x.wrote(81, emptySet<number>())
+    state.backlog = x.wrote(82, emptyMap<number, List<number>>())
   }
-  if (!x.asked(90, !state.stale)) return // actions are in flight
+  if (!x.asked(83, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn = 0; x.asked(91, size(next) !== 0); turn++) {
-    round(turn, 100000, 'spec/cluster/controller/transition.mu:63:5')
+  for (let turn = 0; x.asked(84, size(next) !== 0); turn++) {
+    round(turn, 100000, 'spec/cluster/controller/transition.mu:66:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2042,7 +2026,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:68:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:71:39')),
         ] as const
       ),
     ),
@@ -2051,7 +2035,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:72)
+ * (spec/cluster/controller/transition.mu:75)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2060,13 +2044,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(92, emptySet<number>())
+  state.due = x.wrote(85, emptySet<number>())
   if (x.asked(
-    93,
+    86,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:75:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:78:71').begun
       ),
   )) {
     return next
@@ -2074,14 +2058,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:84) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:87) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:85:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:88:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(94, isFull(x, h))) {
-        state.backlog = x.wrote(95, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(87, isFull(x, h))) {
+        state.backlog = x.wrote(88, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2092,54 +2076,54 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:92) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:95) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:93:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:94:54'))
-  for (let turn = 0; x.asked(96, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:94:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:96:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:97:54'))
+  for (let turn = 0; x.asked(89, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:97:5')
     if (x.asked(
-      97,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:96:10')) &&
+      90,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:99:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:96:41'),
-          'spec/cluster/controller/transition.mu:96:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:99:41'),
+          'spec/cluster/controller/transition.mu:99:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:96:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:99:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    98,
+    91,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:103) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:106) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(99, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(92, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      100,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:106:39')),
+      93,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:109:39')),
     )
-    state.steps = x.wrote(101, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(94, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:119)
+ * (spec/cluster/controller/transition.mu:122)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:120:5')
+  for (let turn = 0; x.asked(95, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:123:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2147,201 +2131,195 @@ function fireUnabortable(x: ControllerWork): void {
 }
 
 /**
- * Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
- * (spec/cluster/controller/transition.mu:126)
+ * Begins the operations whose results the scheduler needs: comparisons of parameters, and after them the controller's own probes.
+ * (spec/cluster/controller/transition.mu:129)
  */
-function compareParameters(x: ControllerWork): void {
-  const { self, state } = x
-  for (const [n, h] of pairs(
-    dropKeys(
-      dropKeys(keepKeys(state.replica.cluster.hosts, state.members), keysOf(state.reloadable)),
-      keysOf(state.comparing),
-    ),
+function examineResources(x: ControllerWork): void {
+  const { state } = x
+  const cib = state.replica.cluster.cib
+  for (const h2 of indices(cib.nodes).items.filter(
+    h => isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:131:60'))
   )) {
-    const instances = outdatedOn(
-      itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/transition.mu:128:34'),
-    )
-    if (x.asked(103, size(instances) !== 0)) {
-      state.comparing = x.wrote(104, put(state.comparing, n, state.replica.place))
-      if (x.asked(105, n === self)) {
-        x.emit(CompareParameters$({ kind: 'CompareParameters', place: state.replica.place, instances }))
-      }
+    const comparisons = comparisonsDue(hostHistory(x, h2))
+    for (const job of (size(comparisons) !== 0
+      ? comparisons
+      : ownProbesDue(hostHistory(x, h2), cib, underDeadman(cib))).items) {
+      beginOperation(x, h2, job, null)
     }
   }
 }
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:137)
+ * (spec/cluster/controller/transition.mu:139)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(106, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(107, requests)
+  if (!x.asked(96, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(97, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
 /**
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
- * `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
- * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller/transition.mu:146)
+ * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
+ * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller/transition.mu:161)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
-  state.partial = x.wrote(108, underWay(x))
-  if (x.asked(109, size(state.cleanups) !== 0 && !state.partial)) {
-    eraseHistories(x)
-  }
+  const urgent = underWay(x)
   const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
-  let cib: Cib = withSafeMigrations(asLastReported(cluster.cib, away))
-  for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reloadable)))) {
-    cib = alter(cib, {
-      nodes: replaceAt(
-        cib.nodes,
-        h,
-        withReloads(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:153:35'),
-          valueAt(state.reloadable, n, 'spec/cluster/controller/transition.mu:153:49'),
-        ),
-        'spec/cluster/controller/transition.mu:153:7',
-      ),
-    })
-  }
-  state.stale = x.wrote(110, false)
+  const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
+  state.stale = x.wrote(98, false)
   const assumed = assumingPromoted(cib)
-  const transition = runScheduler(state.partial ? assumingActive(assumed) : assumed)
-  const probing = promotingAfterProbes(canonicalSteps(transition))
-  const all = afterOpposites(probing, cib)
-  state.steps = x.wrote(
-    111,
-    state.partial ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work),
+  const transition = runScheduler(urgent ? assumingActive(assumed) : assumed)
+  const all = afterOpposites(canonicalSteps(transition), cib)
+  state.steps = x.wrote(99, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
+  if (x.asked(100, size(away) !== 0)) {
+    state.steps = x.wrote(101, independentOf(state.steps, transition.work, away))
+  }
+  const count = size(state.steps)
+  if (x.asked(102, !urgent)) {
+    state.steps = x.wrote(103, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  }
+  state.partial = x.wrote(104, urgent || size(state.steps) < count)
+  const deferred = without(
+    setOf<number>(all.values.map(s => s.action)),
+    setOf<number>(pairs(state.steps).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
   )
-  if (x.asked(112, size(away) !== 0)) {
-    state.steps = x.wrote(113, independentOf(state.steps, transition.work, away))
+  if (x.asked(105, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(106, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(114, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(115, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(107, !state.partial)) {
+    state.steps = x.wrote(108, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(116, !state.partial)) {
-    state.steps = x.wrote(117, withReprobes(state.steps, transition.work, state.doubted))
-  }
-  state.exposed = x.wrote(118, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(119, indexOf(state.steps))
-  state.due = x.wrote(120, keysOf(state.steps))
-  state.backlog = x.wrote(121, emptyMap<number, List<number>>())
-  state.routes = x.wrote(122, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(123, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(109, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(110, indexOf(state.steps))
+  state.due = x.wrote(111, keysOf(state.steps))
+  state.backlog = x.wrote(112, emptyMap<number, List<number>>())
+  state.routes = x.wrote(113, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(114, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    124,
+    115,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(125, put(state.vacant, ticket, !state.partial && isVacated(transition.work, all, ticket)))
-    if (x.asked(126, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:173:10') && !done2)) {
+    state.vacant = x.wrote(116, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(117, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:187:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(127, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(128, true)
+  if (x.asked(118, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(119, true)
   }
-  const h2 = place(x)
-  if (h2 === null) {
-    state.barred = x.wrote(129, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(130, size(state.remotes) !== 0)) {
-      x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place }))
+  const h = place(x)
+  if (h === null) {
+    state.barred = x.wrote(120, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(121, size(state.remotes) !== 0)) {
+      x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(131, barredOn(transition.work, h2))
-    x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place }))
+    state.barred = x.wrote(122, barredOn(transition.work, h))
+    x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
+}
+
+/**
+ * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
+ * (spec/cluster/controller/transition.mu:226)
+ */
+function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
+  const { state } = x
+  const route = get(state.routes, id ?? -1)
+  const action: number = id === null
+    ? -1
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:228:45').action
+  abandonMonitors(x, h, job)
+  setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
+  if (x.asked(123, has(state.remotes, h))) {
+    commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
+  }
+  if (x.asked(124, route !== null)) {
+    state.doubted = x.wrote(125, union(state.doubted, setOf<string>([job.name])))
+  }
+  for (const [n, report] of pairs(state.reports)) {
+    if (x.asked(126, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+      state.reports = x.wrote(
+        127,
+        put(
+          state.reports,
+          n,
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:237:9'), {
+            unprobed: only(report.unprobed, j => !sameResource(j, job)),
+          }),
+        ),
+      )
+    }
+  }
+  if (!x.asked(128, h === place(x))) return // another node runs it
+  state.own = x.wrote(129, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(130, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:207)
+ * (spec/cluster/controller/transition.mu:248)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:208:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:249:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:210:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:251:59'))
         : false,
   )
-  if (x.asked(132, hostOf(step) === null || unreachable)) {
+  if (x.asked(131, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(133, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(132, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      134,
+      133,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:217:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:258:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(135, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(134, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
     if (it2.kind === 'Runs') {
       const { host: h, job } = it2
-      abandonMonitors(x, h, job)
-      setHostHistory(x, h, withPendingStep(x, hostHistory(x, h), id, job))
-      if (x.asked(136, has(state.remotes, h))) {
-        commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action: step.action, fatal: isStartFailureFatal(x) }))
-      }
-      if (x.asked(137, has(state.routes, id))) {
-        state.doubted = x.wrote(138, union(state.doubted, setOf<string>([job.name])))
-      }
-      for (const [n, report] of pairs(state.reports)) {
-        if (x.asked(139, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
-          state.reports = x.wrote(
-            140,
-            put(
-              state.reports,
-              n,
-              alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:230:13'), {
-                unprobed: only(report.unprobed, j => !sameResource(j, job)),
-              }),
-            ),
-          )
-        }
-      }
-      if (!x.asked(141, h === place(x))) return // another node runs it
-      state.own = x.wrote(142, withPendingStep(x, state.own, id, job))
-      state.inherited = x.wrote(
-        143,
-        dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))),
-      )
-      x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
+      beginOperation(x, h, job, id)
       break matched
     }
     if (it2.kind === 'Ends') {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(144, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(145, withoutMonitor(state.own, job2))
+      if (!x.asked(135, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(136, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(146, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(147, true)
+      if (x.asked(137, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(138, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(148, h3 === place(x))) {
-        state.own = x.wrote(149, withFailuresCleared(state.own, name2))
+      if (x.asked(139, h3 === place(x))) {
+        state.own = x.wrote(140, withFailuresCleared(state.own, name2))
       }
       break matched
     }
@@ -2349,15 +2327,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(150, h4 === place(x))) {
-        state.own = x.wrote(151, withoutHistory(state.own, name3))
+      if (x.asked(141, h4 === place(x))) {
+        state.own = x.wrote(142, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(152, state.exposed)) {
-        if (x.asked(153, h5 === place(x))) {
+      if (x.asked(143, state.exposed)) {
+        if (x.asked(144, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2367,23 +2345,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        154,
+        145,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:263:52')),
-                'spec/cluster/controller/transition.mu:263:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:288:52')),
+                'spec/cluster/controller/transition.mu:288:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(155, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(156, true)
+      if (!x.asked(146, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(147, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2398,22 +2376,23 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:276)
+ * (spec/cluster/controller/transition.mu:301)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
+  const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
+  if (x.asked(148, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(149, true)
+  }
   // no monitor is pending
-  if (!x.asked(
-    157,
-    cancelsMonitors(job) && outcomesOf(hostHistory(x, host), job).items.some(o => o.status === -1 && o.interval > 0),
-  )) return
+  if (!x.asked(150, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(158, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(151, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(159, true)
+          state.partial = x.wrote(152, true)
           break matched
         }
       }
@@ -2424,19 +2403,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:166) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:162) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:168) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:164) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:170)
+ * (spec/cluster/controller.mu:166)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -2448,39 +2427,50 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:179) */
+/** The cluster properties. (spec/cluster/controller.mu:175) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:181) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:177) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:183 */
+/** spec/cluster/controller.mu:179 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:137)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:136)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
     panics: false,
     own: listed ? emptyHistory : report.own,
-    cleanups: emptySet<string>(),
     absences: emptyMap<NodeId, Absence>(),
     seen: emptyMap<NodeId, number>(),
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:244) */
+/** A host's history in the replica. (spec/cluster/controller.mu:242) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '244:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '242:58'))
+}
+
+/**
+ * The members whose daemon has started since another member called a device to reboot them.
+ * (spec/cluster/controller/reboots.mu:24)
+ */
+function beingRebooted({ state }: ControllerReading): SortedSet<NodeId> {
+  return setOf<NodeId>(
+    pairs(state.reports).filter(
+      ([n, target]) => state.reports.values.some(r => (get(r.rebooting, n) ?? target.since) < target.since)
+    ).map(([n, target]) => n),
+  )
 }
 
 /** The members and the online satellites. (spec/cluster/controller/satellites.mu:18) */
@@ -2505,54 +2495,95 @@ function patience(x: ControllerReading): number {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:44)
+ * (spec/cluster/controller/transition.mu:47)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster/controller/transition.mu:81 */
+/** spec/cluster/controller/transition.mu:84 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:111 */
+/** spec/cluster/controller/transition.mu:114 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:115:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:115:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:118:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:118:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
 }
 
-/** spec/cluster/controller/transition.mu:190 */
+/**
+ * The scheduler's input. The nodes in `away` are satellites in their grace period.
+ * (spec/cluster/controller/transition.mu:146)
+ */
+function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
+  const { state } = x
+  let cib: Cib = withSafeMigrations(asLastReported(given2, away))
+  for (const h of keepKeys(state.replica.cluster.hosts, beingRebooted(x)).values) {
+    cib = alter(cib, {
+      nodes: replaceAt(
+        cib.nodes,
+        h,
+        withNodeHistory(
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:151:9'),
+          withTransientValue(
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:152:42')),
+            'standby',
+            booleanValue(true),
+          ),
+        ),
+        'spec/cluster/controller/transition.mu:150:7',
+      ),
+    })
+  }
+  return cib
+}
+
+/**
+ * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
+ * (spec/cluster/controller/transition.mu:205)
+ */
+function probesMayFindActive(x: ControllerReading): boolean {
+  const { state } = x
+  return state.reports.values.some(report => size(report.unprobed) !== 0) ||
+    indices(state.replica.cluster.cib.nodes).items.some(
+      h => hostHistory(x, h).histories.items.some(history => history.cleanedUp)
+    )
+}
+
+/** spec/cluster/controller/transition.mu:209 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:192:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:211:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:195:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:214:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller/transition.mu:201) */
-function withPendingStep({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
-  return has(state.routes, id)
-    ? withMigrationRoute(
-        withPendingOperation(before2, job),
-        job,
-        valueAt(state.routes, id, 'spec/cluster/controller/transition.mu:202:85'),
-        state.replica.cluster.cib,
-      )
-    : withPendingOperation(before2, job)
+/**
+ * A history with an operation recorded as pending. Half of a migration has a `route`.
+ * (spec/cluster/controller/transition.mu:220)
+ */
+function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
+  if (route !== null) return withMigrationRoute(
+    withPendingOperation(before2, job),
+    job,
+    route,
+    state.replica.cluster.cib,
+  )
+  return withPendingOperation(before2, job)
 }
 
 const settingsOfController: Settings<ControllerConfig> = {
@@ -2560,13 +2591,11 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'initial', shape: ClusterShape, optional: false },
     { name: 'joining', shape: { kind: 'duration' }, optional: true },
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
-    { name: 'reloads', shape: { kind: 'bool' }, optional: true },
     { name: 'window', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     joining: () => 20000,
     parting: () => 15000,
-    reloads: () => false,
     window: () => 128,
   },
   requires: [],
@@ -2590,217 +2619,218 @@ const sites: readonly Site[] = [
   /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 10, text: 'n in members' },
   /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
   /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 126, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 8, text: 'awaitingNodes' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 247, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 17, column: 18, text: 'from in keys(reports)' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 18, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 27, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 28, column: 12, text: 'from in keys(reloadable)' },
-  /* 34 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 29, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 31, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 8, text: 'job.task == "reload-agent"' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 41, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 8, text: 'job.task == "migrate_to"' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 51, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 54, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 56, column: 8, text: 'not aborted' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 56, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 61, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 62, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 65, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 69, column: 8, text: 'alive or over == {}' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 76, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 91, column: 8, text: 'node == self' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 91, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 58, column: 10, text: 'self in nodes' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 58, column: 26, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 64, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 72, column: 5, text: 'own := afterCleanup(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'cleanups := cleanups & inGracePeriod', field: 'cleanups' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 86, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 124, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 146, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 147, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 149, column: 8, text: 'changed != {}' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 151, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 154, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 71 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 28, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 35, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'remotes != {} and idle()' },
-  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 49, column: 10, text: 'not awaitingNodes', reason: 'the starting cluster still waits for its nodes' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 50, column: 8, text: 'aborted' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 51, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'aborted and config.reloads and not underWay()' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'aborted and (not underWay() and comparing == {} or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 7, text: 'due := {}', field: 'due' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 91 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'next != []' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 74, column: 5, text: 'due := {}', field: 'due' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 75, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 94 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 86, column: 21, text: 'isFull(h)' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 86, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 94, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 105, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 106, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 107, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 102 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 120, column: 11, text: 'unblockedLasting() != {}' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 10, text: 'instances != {}' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 130, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 12, text: 'n == self' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 138, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 148, column: 8, text: 'cleanups != {} and not partial' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 161, column: 8, text: 'away != {}' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 162, column: 8, text: 'doubted != {}' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 162, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 163, column: 8, text: 'not partial' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 163, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 164, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 165, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 167, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 168, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 169, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 172, column: 7, text: 'vacant[ticket] := not partial and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 10, text: 'vacant[ticket] and not done' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 175, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 175, column: 44, text: 'partial := true', field: 'partial' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 12, text: 'remotes != {}' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 215, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 12, text: 'h in remotes' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 12, text: 'id in routes' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 233, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 9, text: 'own := withPendingStep(own, id, job)', field: 'own' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 74, text: 'partial := true', field: 'partial' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 12, text: 'Some(h) == place()' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 255, column: 12, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 258, column: 29, text: 'exposed' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 43, text: 'Some(h) == place()' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 265, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 9, text: 'released := true', field: 'released' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 277, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
-  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 280, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 9, text: 'partial := true', field: 'partial' },
-  /* 160 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 161 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 171 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
-  /* 172 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 173 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 174 */ { kind: 'if', file, line: 197, column: 12, text: 'members subset keys(reports)' },
-  /* 175 */ { kind: 'where', file, line: 199, column: 40, text: 'theirs == ring' },
-  /* 176 */ { kind: 'assign', file, line: 199, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 177 */ { kind: 'where', file, line: 200, column: 28, text: 'from in keys(reports)' },
-  /* 178 */ { kind: 'assign', file, line: 200, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 179 */ { kind: 'where', file, line: 201, column: 42, text: 'from in keys(reports)' },
-  /* 180 */ { kind: 'assign', file, line: 201, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 181 */ { kind: 'where', file, line: 206, column: 35, text: 'done and from in keys(reports)' },
-  /* 182 */ { kind: 'assign', file, line: 207, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 183 */ { kind: 'if', file, line: 208, column: 12, text: 'from == self' },
-  /* 184 */ { kind: 'assign', file, line: 208, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 185 */ { kind: 'where', file, line: 219, column: 35, text: 'done' },
-  /* 186 */ { kind: 'where', file, line: 220, column: 34, text: 'done' },
-  /* 187 */ { kind: 'where', file, line: 222, column: 28, text: 'from in keys(reports)' },
-  /* 188 */ { kind: 'assign', file, line: 223, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 189 */ { kind: 'where', file, line: 226, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 190 */ { kind: 'assign', file, line: 227, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 191 */ { kind: 'assign', file, line: 228, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 192 */ { kind: 'assign', file, line: 231, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 193 */ { kind: 'if', file, line: 232, column: 12, text: 'index.flying == {}' },
-  /* 194 */ { kind: 'assign', file, line: 235, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 195 */ { kind: 'assign', file, line: 236, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 96, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 97, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 103, column: 8, text: 'done and action != "on"' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 103, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 125, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 127, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 8, text: 'awaitingNodes' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 27 */ { kind: 'assign', file, line: 245, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 17, column: 18, text: 'from in keys(reports)' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 18, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 27, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 29, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 33 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 32, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 8, text: 'job.task == "migrate_to"' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 44, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 45, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 38 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 8, text: 'not aborted' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 54, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 55, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 58, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 62, column: 8, text: 'alive or over == {}' },
+  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 69, column: 8, text: 'node == self' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 77, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 84, column: 8, text: 'node == self' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 84, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 31, column: 8, text: 'node in beingRebooted()' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 50, column: 8, text: 'self in nodes' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 50, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 54 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 105, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 106, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'n in keys(before.hosts)' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 121, column: 17, text: 'n in keys(reports)' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 8, text: 'given.hosts != before.hosts' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 127, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 128, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 131, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 64 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 69 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 31, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 38, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 42, column: 8, text: 'remotes != {} and idle()' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 52, column: 10, text: 'not awaitingNodes', reason: 'the starting cluster still waits for its nodes' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'aborted' },
+  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 54, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'aborted and not underWay()' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'aborted' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 60, column: 7, text: 'due := {}', field: 'due' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 63, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 84 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 66, column: 11, text: 'next != []' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 77, column: 5, text: 'due := {}', field: 'due' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 87 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 89, column: 21, text: 'isFull(h)' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 89 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 99, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 102, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 108, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 109, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 110, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 123, column: 11, text: 'unblockedLasting() != {}' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 140, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 141, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 8, text: 'away != {}' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 171, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 8, text: 'not urgent' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 8, text: 'doubted != {}' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 177, column: 8, text: 'not partial' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 177, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 10, text: 'vacant[ticket] and not done' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 44, text: 'partial := true', field: 'partial' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 12, text: 'remotes != {}' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'h in remotes' },
+  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'route != None' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 240, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 256, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 266, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 74, text: 'partial := true', field: 'partial' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 275, column: 12, text: 'Some(h) == place()' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 12, text: 'Some(h) == place()' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 143 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 283, column: 29, text: 'exposed' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 43, text: 'Some(h) == place()' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 288, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 291, column: 9, text: 'released := true', field: 'released' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 42, text: 'partial := true', field: 'partial' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 151 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 307, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'partial := true', field: 'partial' },
+  /* 153 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 154 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 164 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
+  /* 165 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 166 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 167 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
+  /* 168 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
+  /* 169 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 170 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
+  /* 171 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 172 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
+  /* 173 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 174 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
+  /* 175 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 176 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
+  /* 177 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 178 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
+  /* 179 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring and fencer == self' },
+  /* 180 */ { kind: 'where', file, line: 208, column: 30, text: 'from in keys(reports)' },
+  /* 181 */ { kind: 'where', file, line: 218, column: 35, text: 'done' },
+  /* 182 */ { kind: 'where', file, line: 219, column: 34, text: 'done' },
+  /* 183 */ { kind: 'where', file, line: 221, column: 28, text: 'from in keys(reports)' },
+  /* 184 */ { kind: 'assign', file, line: 222, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 185 */ { kind: 'where', file, line: 225, column: 42, text: 'theirs == ring' },
+  /* 186 */ { kind: 'where', file, line: 226, column: 42, text: 'theirs == ring and fencer == self' },
+  /* 187 */ { kind: 'where', file, line: 227, column: 30, text: 'from in keys(reports)' },
+  /* 188 */ { kind: 'assign', file, line: 229, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 189 */ { kind: 'if', file, line: 230, column: 12, text: 'index.flying == {}' },
+  /* 190 */ { kind: 'assign', file, line: 233, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 191 */ { kind: 'assign', file, line: 234, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
   /* 200 */ { kind: 'when', file, line: 254, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 202 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 93, column: 8, text: 'phase == Acting' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 98, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 100, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 109, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 202 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
+  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2818,11 +2848,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
-    {
-      name: 'cleanups',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'text' } } },
-      durable: false,
-    },
+    { name: 'rebooting', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     {
       name: 'attributes',
       shape: {
@@ -2852,18 +2878,6 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       phases: ['Acting'],
     },
     { name: 'exposed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    {
-      name: 'comparing',
-      shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape },
-      durable: false,
-      phases: ['Acting'],
-    },
-    {
-      name: 'reloadable',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: InstanceShape } },
-      durable: false,
-      phases: ['Acting'],
-    },
     { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'waits', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     {
@@ -2899,7 +2913,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:66 */
+/** spec/cluster/controller.mu:68 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2911,12 +2925,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Announced
     | Finished
     | FencingOver
+    | RebootBegan
+    | SwitchedOffLate
+    | RebootSettled
     | Clock
     | ShareNodelist
     | Obey
     | TicketsAre
     | AttributesAre
-    | ParametersCompared
     | Reconfigured
     | RemoteFound
     | RemoteLost
@@ -2936,7 +2952,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Directed
     | RemotesSettled
     | RosterIs
-    | CompareParameters
     | FencingNeeded
     | TicketStopped
     | Planned
@@ -2945,6 +2960,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Departing
     | Ask
     | FirstCib
+    | TargetRuns
     | NodelistShared
     | Reappeared,
   messages: never,
@@ -2952,7 +2968,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'efa6df7ed5f9d05d7402d08c01c3de0a1bbfc99ed34901fdad6c18f40a7d494e',
+  hash: '5e0705240320d19cf118851c37bb97430dfa0d7df0662722b7c6226466ecfffe',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -2972,12 +2988,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AnnouncedShape,
     FinishedShape,
     FencingOverShape,
+    RebootBeganShape,
+    SwitchedOffLateShape,
+    RebootSettledShape,
     ClockShape,
     ShareNodelistShape,
     ObeyShape,
     TicketsAreShape,
     AttributesAreShape,
-    ParametersComparedShape,
     ReconfiguredShape,
     RemoteFoundShape,
     RemoteLostShape,
@@ -3000,7 +3018,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     DirectedShape,
     RemotesSettledShape,
     RosterIsShape,
-    CompareParametersShape,
     FencingNeededShape,
     TicketStoppedShape,
     PlannedShape,
@@ -3009,6 +3026,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     DepartingShape,
     AskShape,
     FirstCibShape,
+    TargetRunsShape,
     NodelistSharedShape,
     ReappearedShape,
   ],

@@ -118,7 +118,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the members that it rightly fences.
- * (spec/cluster/disruptions.mu:154)
+ * (spec/cluster/disruptions.mu:152)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -128,17 +128,17 @@ export type Review = Rec & {
 
 /**
  * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:258)
+ * (spec/cluster/disruptions.mu:256)
  */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
 /**
  * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:262)
+ * (spec/cluster/disruptions.mu:260)
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:264) */
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:262) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -239,7 +239,16 @@ const Outcome$ = maker<Outcome>(
   'target',
   'parameters',
 )
-const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', 'outcomes')
+const History$ = maker<History>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'outcomes',
+  'changedSinceStart',
+  'cleanedUp',
+)
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
@@ -340,14 +349,12 @@ export function correct(history: History, truth: Condition, configured: string):
     })
   }
   if (truth.definition === configured && truth.role !== 'Inactive') {
-    history2 = alter(history2, {
-      outcomes: new List<Outcome>(history2.outcomes.items.map(o3 => alter(o3, { parameters: 'Same' }))),
-    })
+    history2 = alter(history2, { changedSinceStart: null })
   }
   return history2
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:115) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:113) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -359,8 +366,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '124:19').name === r.name &&
-                    itemAt(own.histories, i, '124:55').number === instance.number
+                  i => itemAt(own.histories, i, '122:19').name === r.name &&
+                    itemAt(own.histories, i, '122:55').number === instance.number
                 ),
               ),
             )
@@ -371,6 +378,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
               provider: r.provider,
               type: r.type,
               outcomes: List.of<Outcome>(),
+              changedSinceStart: null,
+              cleanedUp: false,
             })
             const label = textValue(merged(r.meta, emptyContext), 'definition', '')
             if (at2 !== null) {
@@ -378,8 +387,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '137:30'), known, label),
-                  '137:22',
+                  correct(itemAt(own.histories, at2, '135:30'), known, label),
+                  '135:22',
                 ),
               })
             } else {
@@ -405,7 +414,7 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
   return node2
 }
 
-/** spec/cluster/disruptions.mu:156 */
+/** spec/cluster/disruptions.mu:154 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -421,8 +430,8 @@ export function reviewOf(
         nodes: replaceAt(
           cib.nodes,
           h,
-          correctNode(itemAt(cib.nodes, h, '161:59'), cluster.cib, valueAt(truth, n, '161:86')),
-          '161:47',
+          correctNode(itemAt(cib.nodes, h, '159:59'), cluster.cib, valueAt(truth, n, '159:86')),
+          '159:47',
         ),
       })
     }
@@ -437,7 +446,7 @@ export function reviewOf(
   return Review$({ place, needless, rightlyFenced: fenced })
 }
 
-/** spec/cluster/disruptions.mu:259 */
+/** spec/cluster/disruptions.mu:257 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -509,7 +518,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:184 */
+/** spec/cluster/disruptions.mu:182 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -529,20 +538,20 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:187 */
+/** spec/cluster/disruptions.mu:185 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:188 */
+/** spec/cluster/disruptions.mu:186 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(4, put(state.rings, node, ring.seq))
   state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:193) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:191) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -554,7 +563,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:202)
+ * (spec/cluster/disruptions.mu:200)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -587,10 +596,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '212:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '210:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:214 */
+/** spec/cluster/disruptions.mu:212 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
@@ -603,12 +612,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '220:57').needless, action))
+      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '218:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:227 */
+/** spec/cluster/disruptions.mu:225 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -624,27 +633,27 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:231 */
+/** spec/cluster/disruptions.mu:229 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(15, emptySet<NodeId>())
   state.rebooted = x.wrote(16, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:235 */
+/** spec/cluster/disruptions.mu:233 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:237) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:235) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '238:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '236:49').rightlyFenced, target)
   x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:242 */
+/** spec/cluster/disruptions.mu:240 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(19, action === 'reboot')) {
@@ -659,14 +668,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:245 */
+/** spec/cluster/disruptions.mu:243 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
-    if (x.asked(23, done2 && valueAt(targets, target, '247:17'))) {
+    if (x.asked(23, done2 && valueAt(targets, target, '245:17'))) {
       state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -682,7 +691,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:223 */
+/** spec/cluster/disruptions.mu:221 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -696,33 +705,33 @@ const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 224, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 225, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 185, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 187, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'assign', file, line: 189, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 5 */ { kind: 'assign', file, line: 190, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 6 */ { kind: 'assign', file, line: 194, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 9 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 10 */ { kind: 'when', file, line: 215, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 11 */ { kind: 'when', file, line: 215, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 12 */ { kind: 'when', file, line: 216, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 13 */ { kind: 'assert', file, line: 220, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 14 */ { kind: 'assign', file, line: 229, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 15 */ { kind: 'assign', file, line: 232, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 16 */ { kind: 'assign', file, line: 233, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 17 */ { kind: 'assert', file, line: 239, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 18 */ { kind: 'assert', file, line: 240, column: 24, text: 'rightly or target not in rebooted' },
-  /* 19 */ { kind: 'if', file, line: 243, column: 8, text: 'action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 243, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 21 */ { kind: 'when', file, line: 246, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 22 */ { kind: 'when', file, line: 246, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 23 */ { kind: 'if', file, line: 247, column: 8, text: 'done and targets[target]' },
-  /* 24 */ { kind: 'assign', file, line: 248, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 25 */ { kind: 'assign', file, line: 249, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 26 */ { kind: 'assign', file, line: 251, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 222, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 223, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 183, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 185, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'assign', file, line: 187, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 5 */ { kind: 'assign', file, line: 188, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 193, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 8 */ { kind: 'assign', file, line: 194, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 9 */ { kind: 'assign', file, line: 206, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 10 */ { kind: 'when', file, line: 213, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 11 */ { kind: 'when', file, line: 213, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 12 */ { kind: 'when', file, line: 214, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 13 */ { kind: 'assert', file, line: 218, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 14 */ { kind: 'assign', file, line: 227, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 15 */ { kind: 'assign', file, line: 230, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 16 */ { kind: 'assign', file, line: 231, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 17 */ { kind: 'assert', file, line: 237, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 18 */ { kind: 'assert', file, line: 238, column: 24, text: 'rightly or target not in rebooted' },
+  /* 19 */ { kind: 'if', file, line: 241, column: 8, text: 'action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 241, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 21 */ { kind: 'when', file, line: 244, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 22 */ { kind: 'when', file, line: 244, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 23 */ { kind: 'if', file, line: 245, column: 8, text: 'done and targets[target]' },
+  /* 24 */ { kind: 'assign', file, line: 246, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 25 */ { kind: 'assign', file, line: 247, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 26 */ { kind: 'assign', file, line: 249, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -751,12 +760,12 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:170 */
+/** spec/cluster/disruptions.mu:168 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4066806cfe1679b00128c0ab33ea57d822b25acbccdbdc8052c5c244bdc9b711',
+  hash: '0cb0d2c9beedf1403b55e02cb45d31d71394638be8849e1258ec09cb4e6f4852',
   config: settingsOfNoNeedlessDisruption.fields,
   phases: [],
   state: rulesOfNoNeedlessDisruption.state,
@@ -829,26 +838,26 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:272 */
+/** spec/cluster/disruptions.mu:270 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:277) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:275) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:278 */
+/** spec/cluster/disruptions.mu:276 */
 function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:281 */
+/** spec/cluster/disruptions.mu:279 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
@@ -861,14 +870,14 @@ function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: Node
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:287 */
+/** spec/cluster/disruptions.mu:285 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:291 */
+/** spec/cluster/disruptions.mu:289 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -882,16 +891,16 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 292, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 293, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 273, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 279, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 282, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 282, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 284, column: 29, text: 'action in actions' },
-  /* 8 */ { kind: 'assign', file, line: 285, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 288, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 290, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 291, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 272, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 277, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 280, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 280, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 282, column: 29, text: 'action in actions' },
+  /* 8 */ { kind: 'assign', file, line: 283, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 286, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -904,12 +913,12 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:266 */
+/** spec/cluster/disruptions.mu:264 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/disruptions',
-  hash: 'ea6d56563e8b9e538fc5deca49fbea46b7f7087def50bbf4ef952091e9e40087',
+  hash: '324b9786011d3e4d725f5a7f3275cd1fe180bc9b3064a3931292c12deba13164',
   config: settingsOfDryRunHolds.fields,
   phases: [],
   state: rulesOfDryRunHolds.state,

@@ -7,6 +7,7 @@ import {
   alter,
   among,
   append,
+  before,
   dropKeys,
   emptyMap,
   emptySet,
@@ -43,6 +44,8 @@ import { type Released, ReleasedShape } from '../cluster/controller.ts'
 import {
   type CancelRecurring,
   CancelRecurringShape,
+  type CompareParameters,
+  CompareParametersShape,
   type Drain,
   DrainShape,
   type Ended,
@@ -51,6 +54,8 @@ import {
   ExecuteShape,
   type Finished,
   FinishedShape,
+  type ParametersCompared,
+  ParametersComparedShape,
   type Planned,
   PlannedShape,
   type Run,
@@ -64,6 +69,8 @@ import {
   InstanceShape,
   type Job,
   JobShape,
+  cancelsMonitors,
+  comparisons,
   failed,
   sameResource,
 } from '../cluster/outcomes.ts'
@@ -85,7 +92,7 @@ const { delay, int, valueAt } = partialOps(file)
 
 /**
  * Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
- * (spec/cluster/executor.mu:16)
+ * (spec/cluster/executor.mu:17)
  */
 export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
 
@@ -98,21 +105,23 @@ export const NoticedShape: RecordShape = {
 
 const Instance$ = maker<Instance>('name', 'number')
 const again$ = maker<Again>('kind', 'job')
-const Run$ = maker<Run>('kind', 'job', 'notice')
+const CompareParameters$ = maker<CompareParameters>('kind', 'job')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
+const Run$ = maker<Run>('kind', 'job', 'notice')
 const Released$ = maker<Released>('kind')
 
-/** spec/cluster/executor.mu:18 */
+/** spec/cluster/executor.mu:19 */
 export function instanceOfJob(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:22 */
+/** spec/cluster/executor.mu:23 */
 export function jobsOfInstance(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
   return get(jobs, instanceOfJob(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:23 */
+/** spec/cluster/executor.mu:24 */
 export function withJobs(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
@@ -123,17 +132,17 @@ export function withJobs(
     : merge(jobs, mapOf<Instance, List<Job>>([[instanceOfJob(job), now]]))
 }
 
-/** spec/cluster/executor.mu:25 */
+/** spec/cluster/executor.mu:26 */
 export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
   return jobsOfInstance(jobs, job).items.some(j => same(j, job))
 }
 
-/** spec/cluster/executor.mu:26 */
+/** spec/cluster/executor.mu:27 */
 export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
 }
 
-/** spec/cluster/executor.mu:27 */
+/** spec/cluster/executor.mu:28 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, new List<Job>(jobsOfInstance(jobs, job).items.filter(j => !same(j, job))))
 }
@@ -197,6 +206,7 @@ function react(name: string): Reaction<ExecutorWork> {
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('Noticed', () => (x, { body }) => onNoticed(x, body as Noticed))
     .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
+    .with('ParametersCompared', () => (x, { body }) => onParametersCompared(x, body as ParametersCompared))
     .with('CancelRecurring', () => (x, { body }) => onCancelRecurring(x, body as CancelRecurring))
     .with('again', () => (x, { body }) => onAgain(x, body as Again))
     .with('Ended', () => (x, { body }) => onEnded(x, body as Ended))
@@ -205,7 +215,7 @@ function react(name: string): Reaction<ExecutorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:47 */
+/** spec/cluster/executor.mu:48 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
@@ -220,52 +230,65 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** spec/cluster/executor.mu:52 */
+/** spec/cluster/executor.mu:53 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
   state.notices = x.wrote(16, put(state.notices, job, notice))
 }
 
 /**
- * A non-recurring action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
- * (spec/cluster/executor.mu:55)
+ * A comparison of parameters calls no agent, so it does not wait for other operations.
+ * (spec/cluster/executor.mu:56)
  */
-function onExecute(x: ExecutorWork, { job, action }: Execute): void {
+function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
-  if (x.asked(17, job.interval > 0)) {
+  if (x.asked(17, job.task === 'compare')) {
+    x.emit(CompareParameters$({ kind: 'CompareParameters', job }))
+    return
+  }
+  if (x.asked(18, job.interval > 0)) {
     state.recurring = x.wrote(
-      18,
+      19,
       withJobs(state.recurring, job, toList(union(toSet(jobsOfInstance(state.recurring, job)), setOf<Job>([job])))),
     )
-  } else if (x.asked(19, action >= 0 && !among<string>(job.task, 'notify', 'reload-agent'))) {
+  } else if (x.asked(20, cancelsMonitors(job))) {
     cancelRecurring(x, jobsOfInstance(state.recurring, job))
   }
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:63 */
+/** spec/cluster/executor.mu:68 */
+function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompared): void {
+  x.emit(Finished$({
+    kind: 'Finished',
+    job,
+    ending: Ending$({ status: 0, code: size(before(comparisons, change)), at: 0, reason: '' }),
+  }))
+}
+
+/** spec/cluster/executor.mu:71 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:66 */
+/** spec/cluster/executor.mu:74 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:88 */
+/** spec/cluster/executor.mu:96 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
-  if (!x.asked(20, has_(state.running, job))) return x.refuse(20) // the operation is not running
-  state.running = x.wrote(21, minus(state.running, job))
+  if (!x.asked(21, has_(state.running, job))) return x.refuse(21) // the operation is not running
+  state.running = x.wrote(22, minus(state.running, job))
   updateAnnouncedRestarts(x, job, ending)
   report(x, job, ending)
   const next = first(jobsOfInstance(state.queue, job))
   matched: {
     if (next !== null) {
-      if (x.asked(22, size(jobsOfInstance(state.running, job)) === 0)) {
-        state.queue = x.wrote(23, minus(state.queue, next))
+      if (x.asked(23, size(jobsOfInstance(state.running, job)) === 0)) {
+        state.queue = x.wrote(24, minus(state.queue, next))
         run(x, next)
         break matched
       }
@@ -277,21 +300,21 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:108 */
+/** spec/cluster/executor.mu:116 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
-  state.draining = x.wrote(24, true)
+  state.draining = x.wrote(25, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:123 */
+/** spec/cluster/executor.mu:131 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
-  if (!x.asked(25, announcesRestart(x, job))) return x.refuse(25) // the stop announced no local restart
-  state.promised = x.wrote(26, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
+  if (!x.asked(26, announcesRestart(x, job))) return x.refuse(26) // the stop announced no local restart
+  state.promised = x.wrote(27, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:69) */
+/** Cancels recurring operations. (spec/cluster/executor.mu:77) */
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
@@ -301,7 +324,7 @@ function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:77 */
+/** spec/cluster/executor.mu:85 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
@@ -314,19 +337,19 @@ function run(x: ExecutorWork, job: Job): void {
 
 /**
  * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:101)
+ * (spec/cluster/executor.mu:109)
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== 'settle')) return // the result of a settling stop is not recorded
   if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
   if (x.asked(7, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '104:48'), '104:27'))
+    x.arm(again(job), delay(int(job.interval * 1, '112:48'), '112:27'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:112 */
+/** spec/cluster/executor.mu:120 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -337,7 +360,7 @@ function release(x: ExecutorWork): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:129)
+ * (spec/cluster/executor.mu:137)
  */
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -349,7 +372,7 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:137)
+ * (spec/cluster/executor.mu:145)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
@@ -361,15 +384,15 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:86)
+ * (spec/cluster/executor.mu:94)
  */
 function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:121) */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:129) */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '121:66').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '129:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -379,33 +402,34 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 72, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 73, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 78, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 79, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 81, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 102, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
-  /* 6 */ { kind: 'when', file, line: 103, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
-  /* 7 */ { kind: 'if', file, line: 104, column: 8, text: 'job.interval > 0' },
-  /* 8 */ { kind: 'when', file, line: 113, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 114, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 130, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job)' },
-  /* 11 */ { kind: 'assign', file, line: 131, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 133, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 139, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 140, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 15 */ { kind: 'assign', file, line: 48, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 16 */ { kind: 'assign', file, line: 52, column: 34, text: 'notices[job] := notice', field: 'notices' },
-  /* 17 */ { kind: 'if', file, line: 56, column: 8, text: 'job.interval > 0' },
-  /* 18 */ { kind: 'assign', file, line: 57, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
-  /* 19 */ { kind: 'if', file, line: 58, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
-  /* 20 */ { kind: 'when', file, line: 89, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
-  /* 21 */ { kind: 'assign', file, line: 90, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 22 */ { kind: 'where', file, line: 93, column: 60, text: 'jobsOfInstance(running, job) == []' },
-  /* 23 */ { kind: 'assign', file, line: 94, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 24 */ { kind: 'assign', file, line: 109, column: 5, text: 'draining := true', field: 'draining' },
-  /* 25 */ { kind: 'when', file, line: 124, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
-  /* 26 */ { kind: 'assign', file, line: 125, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 80, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 81, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 86, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 87, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 89, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 110, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
+  /* 6 */ { kind: 'when', file, line: 111, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
+  /* 7 */ { kind: 'if', file, line: 112, column: 8, text: 'job.interval > 0' },
+  /* 8 */ { kind: 'when', file, line: 121, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 122, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 138, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job)' },
+  /* 11 */ { kind: 'assign', file, line: 139, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 141, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 147, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 148, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 49, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 16 */ { kind: 'assign', file, line: 53, column: 34, text: 'notices[job] := notice', field: 'notices' },
+  /* 17 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task == "compare"' },
+  /* 18 */ { kind: 'if', file, line: 61, column: 8, text: 'job.interval > 0' },
+  /* 19 */ { kind: 'assign', file, line: 62, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
+  /* 20 */ { kind: 'if', file, line: 63, column: 15, text: 'cancelsMonitors(job)' },
+  /* 21 */ { kind: 'when', file, line: 97, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
+  /* 22 */ { kind: 'assign', file, line: 98, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 23 */ { kind: 'where', file, line: 101, column: 60, text: 'jobsOfInstance(running, job) == []' },
+  /* 24 */ { kind: 'assign', file, line: 102, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 25 */ { kind: 'assign', file, line: 117, column: 5, text: 'draining := true', field: 'draining' },
+  /* 26 */ { kind: 'when', file, line: 132, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 27 */ { kind: 'assign', file, line: 133, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -426,24 +450,33 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:29 */
+/** spec/cluster/executor.mu:30 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
-  hears: Planned | Noticed | Execute | CancelRecurring | Ended | Drain | Settles,
-  emits: Run | Finished | Released,
+  hears: Planned | Noticed | Execute | ParametersCompared | CancelRecurring | Ended | Drain | Settles,
+  emits: Run | Finished | Released | CompareParameters,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'ad5ebe6991c9dcceb0c31f295ac71336a2e8ad81f1b0008f10e6e0efedf57e31',
+  hash: '620e1198b8c59df61723d5dfb7cf8ffca2ce7f90a1d028a9acd89e9350980d2a',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'again', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [PlannedShape, NoticedShape, ExecuteShape, CancelRecurringShape, EndedShape, DrainShape, SettlesShape],
+  hears: [
+    PlannedShape,
+    NoticedShape,
+    ExecuteShape,
+    ParametersComparedShape,
+    CancelRecurringShape,
+    EndedShape,
+    DrainShape,
+    SettlesShape,
+  ],
   sends: [],
-  emits: [RunShape, FinishedShape, ReleasedShape],
+  emits: [RunShape, FinishedShape, ReleasedShape, CompareParametersShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

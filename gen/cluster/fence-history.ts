@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'd08c7fc08fbe62d017092a4e1c569d0703da49dccea53e08f25a0d49253b643e',
+  hash: 'aefdd9395a4683742d47ff7b961201a140ef0b17565fcc954b95489c566f6187',
   config: settings.fields,
   phases: [],
   state: rules.state,

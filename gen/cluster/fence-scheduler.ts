@@ -5,21 +5,19 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
-  concat,
   drop,
   dropKeys,
   emptyMap,
   emptySet,
   get,
   has,
-  intersect,
   keysOf,
   merge,
   pairs,
   put,
   size,
+  sortBy,
   subset,
-  toList,
   union,
   without,
 } from '../../src/core/ops.ts'
@@ -32,11 +30,10 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import {
@@ -158,6 +155,10 @@ export interface FenceSchedulerState {
   readonly ordered: SortedMap<NodeId, Request>
   /** The fencing in progress, by target. */
   readonly rotations: SortedMap<NodeId, Rotation>
+  /** For each target, a member that was already rebooting it when this ring formed. */
+  readonly underWay: SortedMap<NodeId, NodeId>
+  /** The targets that this node has fenced on this ring, until that result is delivered. */
+  readonly undelivered: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -177,6 +178,8 @@ function fresh(): FenceSchedulerState {
     needed: emptyMap<NodeId, Request>(),
     ordered: emptyMap<NodeId, Request>(),
     rotations: emptyMap<NodeId, Rotation>(),
+    underWay: emptyMap<NodeId, NodeId>(),
+    undelivered: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -190,6 +193,8 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
     needed: state.needed,
     ordered: state.ordered,
     rotations: state.rotations,
+    underWay: state.underWay,
+    undelivered: state.undelivered,
     armed: state.armed,
   }
 }
@@ -204,60 +209,61 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .with('Reappeared', () => (x, { body }) => onReappeared(x, body as Reappeared))
     .with('retry', () => (x, { body }) => onRetry(x, body as Retry))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
-    .with('Announced', () => onlyFor(
-      'word',
-      ['Fenced', 'Unfenced', 'Brings'],
-      'the message is for another machine',
-      (x, { body }) => onAnnounced(x, body as Announced),
-    ))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-scheduler.mu:43 */
+/** spec/cluster/fence-scheduler.mu:47 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
-  state.formed = x.wrote(13, ring)
+  state.formed = x.wrote(14, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.needed = x.wrote(14, emptyMap<NodeId, Request>())
-  state.ordered = x.wrote(15, emptyMap<NodeId, Request>())
-  state.rotations = x.wrote(16, emptyMap<NodeId, Rotation>())
-  state.joined = x.wrote(17, members)
+  state.needed = x.wrote(15, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(16, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(17, emptyMap<NodeId, Rotation>())
+  state.underWay = x.wrote(18, emptyMap<NodeId, NodeId>())
+  state.undelivered = x.wrote(19, emptySet<NodeId>())
+  state.joined = x.wrote(20, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:57 */
+/** spec/cluster/fence-scheduler.mu:64 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
-  state.needed = x.wrote(18, requests)
+  state.needed = x.wrote(21, requests)
   reconcile(x)
 }
 
-/** spec/cluster/fence-scheduler.mu:61 */
+/** spec/cluster/fence-scheduler.mu:68 */
 function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrdered): void {
   const { state } = x
-  state.ordered = x.wrote(19, put(state.ordered, node, request))
+  state.ordered = x.wrote(22, put(state.ordered, node, request))
   reconcile(x)
 }
 
 /**
  * A satellite's return ends an operator's request, as a new ring does for a member. Otherwise a satellite that boots faster than its
- * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:67)
+ * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:74)
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
-  if (x.asked(20, has(keysOf(state.ordered), node))) {
+  if (x.asked(23, has(keysOf(state.ordered), node))) {
     endOrder(x, node)
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:105 */
+/** spec/cluster/fence-scheduler.mu:113 */
 function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
   takeTurn(x, node, 0)
 }
 
-/** spec/cluster/fence-scheduler.mu:107 */
+/** spec/cluster/fence-scheduler.mu:115 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
+  const { state } = x
+  if (x.asked(24, done2 && action !== 'on')) {
+    state.undelivered = x.wrote(25, union(state.undelivered, setOf<NodeId>([node])))
+  }
   x.emit(Announce$({
     kind: 'Announce',
     word: action === 'on'
@@ -266,62 +272,81 @@ function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succe
   }))
 }
 
-/** spec/cluster/fence-scheduler.mu:113 */
+/** spec/cluster/fence-scheduler.mu:122 */
 function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announced): void {
-  const { state } = x
+  const { self, state } = x
   matched: {
     if (msg.kind === 'Fenced') {
-      const { node, done: done2, succeeded } = msg
-      if (x.asked(21, !done2)) {
-        passOn(x, node, from2, succeeded)
-        break matched
-      }
-    }
-    if (msg.kind === 'Fenced') {
-      const { node: node2 } = msg
-      if (x.asked(22, has(keysOf(state.ordered), node2))) {
-        state.needed = x.wrote(23, dropKeys(state.needed, setOf<NodeId>([node2])))
-        endOrder(x, node2)
-        break matched
-      }
-    }
-    if (msg.kind === 'Unfenced') {
-      const { node: node3, done: done3 } = msg
-      if (x.asked(24, !done3)) {
-        passOn(x, node3, from2, emptySet<Call>())
-        break matched
-      }
-    }
-    if (msg.kind === 'Brings') {
-      const { ring, report } = msg
-      if (x.asked(25, same(ring, state.formed))) {
-        x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-        state.incarnations = x.wrote(26, put(state.incarnations, from2, report.since))
+      const { node, done: done2 } = msg
+      if (x.asked(26, done2 && from2 === self)) {
+        state.undelivered = x.wrote(27, without(state.undelivered, setOf<NodeId>([node])))
         break matched
       }
     }
     {
-      x.ignore('the message is for another machine')
       break matched
+    }
+  }
+  matched2: {
+    if (msg.kind === 'Fenced') {
+      const { node: node2, done: done3, succeeded } = msg
+      if (x.asked(28, !done3)) {
+        passOn(x, node2, from2, succeeded)
+        break matched2
+      }
+    }
+    if (msg.kind === 'Fenced') {
+      const { node: node3 } = msg
+      if (x.asked(29, has(keysOf(state.ordered), node3))) {
+        state.needed = x.wrote(30, dropKeys(state.needed, setOf<NodeId>([node3])))
+        endOrder(x, node3)
+        break matched2
+      }
+    }
+    if (msg.kind === 'Unfenced') {
+      const { node: node4, done: done4 } = msg
+      if (x.asked(31, !done4)) {
+        passOn(x, node4, from2, emptySet<Call>())
+        break matched2
+      }
+    }
+    if (msg.kind === 'Brings') {
+      const { ring, report } = msg
+      if (x.asked(32, same(ring, state.formed))) {
+        x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
+        state.incarnations = x.wrote(33, put(state.incarnations, from2, report.since))
+        state.underWay = x.wrote(
+          34,
+          merge(
+            state.underWay,
+            mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
+          ),
+        )
+        break matched2
+      }
+    }
+    {
+      x.ignore('the message is for another machine')
+      break matched2
     }
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:70 */
+/** spec/cluster/fence-scheduler.mu:77 */
 function endOrder(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
   state.ordered = x.wrote(0, dropKeys(state.ordered, setOf<NodeId>([node])))
   reconcile(x)
 }
 
-/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:76) */
+/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:83) */
 function reconcile(x: FenceSchedulerWork): void {
   const { state } = x
   const requests = merge(state.needed, state.ordered)
   for (const [node, rotation] of pairs(state.rotations)) {
     if (x.asked(
       1,
-      !has(keysOf(requests), node) || valueAt(requests, node, '79:40').action !== rotation.request.action,
+      !has(keysOf(requests), node) || valueAt(requests, node, '86:40').action !== rotation.request.action,
     )) {
       state.rotations = x.wrote(2, dropKeys(state.rotations, setOf<NodeId>([node])))
       x.cancel(retry(node))
@@ -332,7 +357,7 @@ function reconcile(x: FenceSchedulerWork): void {
     if (x.asked(3, has(keysOf(state.rotations), node2))) {
       state.rotations = x.wrote(
         4,
-        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '87:9'), { request })),
+        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '94:9'), { request })),
       )
     } else {
       state.rotations = x.wrote(
@@ -353,11 +378,13 @@ function reconcile(x: FenceSchedulerWork): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:100 */
+/** spec/cluster/fence-scheduler.mu:107 */
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '101:20')
-  if (!x.asked(6, itemAt(rotation.fencers, 0, '102:10') === self)) return // another member has its turn
+  const rotation = valueAt(state.rotations, node, '108:20')
+  if (!x.asked(6, itemAt(rotation.fencers, 0, '109:10') === self)) return // another member has its turn
+  // the target has just been fenced, and that result will end the request
+  if (!x.asked(7, !has(state.undelivered, node))) return
   x.emit(FencingWanted$({
     kind: 'FencingWanted',
     node,
@@ -365,36 +392,36 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
-/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:130) */
+/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:143) */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // the request was withdrawn
   if (!x.asked(
-    7,
+    8,
     has(keysOf(state.rotations), node) &&
-      itemAt(valueAt(state.rotations, node, '131:38').fencers, 0, '131:38') === from2,
+      itemAt(valueAt(state.rotations, node, '144:38').fencers, 0, '144:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '132:20')
+  const rotation = valueAt(state.rotations, node, '145:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = subset(succeeded, rotation.succeeded)
     ? drop(rotation.fencers, 1)
     : new List<NodeId>(all.items.filter(n => n !== from2))
-  if (x.asked(8, size(rest) === 0)) {
+  if (x.asked(9, size(rest) === 0)) {
     state.rotations = x.wrote(
-      9,
+      10,
       put(state.rotations, node, alter(rotation, { fencers: all, succeeded: emptySet<Call>(), failed: true })),
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(10, itemAt(all, 0, '141:10') === self)) {
+    if (x.asked(11, itemAt(all, 0, '154:10') === self)) {
       x.arm(retry(node), config.pause)
     }
-    if (x.asked(11, has(keysOf(state.ordered), node))) {
+    if (x.asked(12, has(keysOf(state.ordered), node))) {
       endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      12,
+      13,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -403,15 +430,13 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 
 /**
  * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
- * member unfences itself, as disk reservations require. (spec/cluster/fence-scheduler.mu:54)
+ * member unfences itself, as disk reservations require. A member that is already rebooting the target comes first.
+ * (spec/cluster/fence-scheduler.mu:60)
  */
 function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   return action === 'on' && has(state.joined, node)
     ? List.of<NodeId>(node)
-    : concat(
-        toList(without(state.joined, setOf<NodeId>([node]))),
-        toList(intersect(state.joined, setOf<NodeId>([node]))),
-      )
+    : new List<NodeId>(sortBy(state.joined.items, n => [n === node, get(state.underWay, node) !== n, n]))
 }
 
 const settings: Settings<FenceSchedulerConfig> = {
@@ -425,33 +450,41 @@ const settings: Settings<FenceSchedulerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 1 */ { kind: 'if', file, line: 79, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 2 */ { kind: 'assign', file, line: 80, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 3 */ { kind: 'if', file, line: 86, column: 10, text: 'node in keys(rotations)' },
-  /* 4 */ { kind: 'assign', file, line: 87, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 5 */ { kind: 'assign', file, line: 89, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 6 */ { kind: 'when', file, line: 102, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 7 */ { kind: 'when', file, line: 131, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
-  /* 8 */ { kind: 'if', file, line: 137, column: 8, text: 'rest == []' },
-  /* 9 */ { kind: 'assign', file, line: 138, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
-  /* 10 */ { kind: 'if', file, line: 141, column: 10, text: 'all[0] == self' },
-  /* 11 */ { kind: 'if', file, line: 142, column: 10, text: 'node in keys(ordered)' },
-  /* 12 */ { kind: 'assign', file, line: 144, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 13 */ { kind: 'assign', file, line: 44, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 14 */ { kind: 'assign', file, line: 46, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 15 */ { kind: 'assign', file, line: 47, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 16 */ { kind: 'assign', file, line: 48, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 17 */ { kind: 'assign', file, line: 49, column: 5, text: 'joined := members', field: 'joined' },
-  /* 18 */ { kind: 'assign', file, line: 58, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 19 */ { kind: 'assign', file, line: 62, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 20 */ { kind: 'if', file, line: 68, column: 8, text: 'node in keys(ordered)' },
-  /* 21 */ { kind: 'where', file, line: 115, column: 43, text: 'not done' },
-  /* 22 */ { kind: 'where', file, line: 116, column: 32, text: 'node in keys(ordered)' },
-  /* 23 */ { kind: 'assign', file, line: 117, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 24 */ { kind: 'where', file, line: 120, column: 34, text: 'not done' },
-  /* 25 */ { kind: 'where', file, line: 121, column: 39, text: 'Some(ring) == formed' },
-  /* 26 */ { kind: 'assign', file, line: 123, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 0 */ { kind: 'assign', file, line: 78, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 1 */ { kind: 'if', file, line: 86, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 2 */ { kind: 'assign', file, line: 87, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 3 */ { kind: 'if', file, line: 93, column: 10, text: 'node in keys(rotations)' },
+  /* 4 */ { kind: 'assign', file, line: 94, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 5 */ { kind: 'assign', file, line: 96, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 6 */ { kind: 'when', file, line: 109, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 7 */ { kind: 'when', file, line: 110, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
+  /* 8 */ { kind: 'when', file, line: 144, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
+  /* 9 */ { kind: 'if', file, line: 150, column: 8, text: 'rest == []' },
+  /* 10 */ { kind: 'assign', file, line: 151, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
+  /* 11 */ { kind: 'if', file, line: 154, column: 10, text: 'all[0] == self' },
+  /* 12 */ { kind: 'if', file, line: 155, column: 10, text: 'node in keys(ordered)' },
+  /* 13 */ { kind: 'assign', file, line: 157, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 14 */ { kind: 'assign', file, line: 48, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 15 */ { kind: 'assign', file, line: 50, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 16 */ { kind: 'assign', file, line: 51, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 17 */ { kind: 'assign', file, line: 52, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 18 */ { kind: 'assign', file, line: 53, column: 5, text: 'underWay := {}', field: 'underWay' },
+  /* 19 */ { kind: 'assign', file, line: 54, column: 5, text: 'undelivered := {}', field: 'undelivered' },
+  /* 20 */ { kind: 'assign', file, line: 55, column: 5, text: 'joined := members', field: 'joined' },
+  /* 21 */ { kind: 'assign', file, line: 65, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 22 */ { kind: 'assign', file, line: 69, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 23 */ { kind: 'if', file, line: 75, column: 8, text: 'node in keys(ordered)' },
+  /* 24 */ { kind: 'if', file, line: 116, column: 8, text: 'done and action != "on"' },
+  /* 25 */ { kind: 'assign', file, line: 116, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
+  /* 26 */ { kind: 'where', file, line: 123, column: 41, text: 'done and from == self' },
+  /* 27 */ { kind: 'assign', file, line: 124, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
+  /* 28 */ { kind: 'where', file, line: 127, column: 43, text: 'not done' },
+  /* 29 */ { kind: 'where', file, line: 128, column: 32, text: 'node in keys(ordered)' },
+  /* 30 */ { kind: 'assign', file, line: 129, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 31 */ { kind: 'where', file, line: 132, column: 34, text: 'not done' },
+  /* 32 */ { kind: 'where', file, line: 133, column: 39, text: 'Some(ring) == formed' },
+  /* 33 */ { kind: 'assign', file, line: 135, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 34 */ { kind: 'assign', file, line: 136, column: 9, text: 'underWay := underWay + { target: from for target in keys(report.rebooting) }', field: 'underWay' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -462,6 +495,8 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
     { name: 'needed', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'ordered', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
+    { name: 'underWay', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
+    { name: 'undelivered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
   react,
@@ -477,7 +512,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: '09b3e4100d05a94d2508379c72d7c52f873efdde28025c3a88241f22b4bfdb34',
+  hash: 'cbd93c13e61bb43616466d32f7a3ecdee20215323a16ff0d6561cfecd11e49d9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -13,10 +13,12 @@ import {
   first,
   has,
   keysOf,
+  pairs,
   put,
   size,
   subset,
   union,
+  without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
@@ -50,7 +52,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * After `FencingWanted` and any delay, the fencer obtains the target's topology (`QueryTopology`), and makes the calls of the lowest
  * level one at a time (`CallFenceAgent`, `FenceAgentResult`). If a level fails, it tries the next, and finally the target's watchdog.
  * It reports the result in `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt
- * is repeated if it is still wanted.
+ * is repeated if it is still wanted. A reboot avoids that, by keeping the target free of resources (see `cluster/controller/reboots`).
  *
  * `FencerLevels` (cluster/models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and
  * that levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check
@@ -108,8 +110,23 @@ export type Reappeared = Rec & { readonly kind: 'Reappeared'; readonly node: Nod
 export type SwitchedOffLate = Rec & { readonly kind: 'SwitchedOffLate'; readonly node: NodeId }
 
 /**
- * An attempt was abandoned after these devices had switched off their power supplies of the node.
+ * A device has been called to reboot the node. Until `RebootSettled`, the controller starts nothing on a new incarnation of that node.
  * (spec/cluster/fencer.mu:34)
+ */
+export type RebootBegan = Rec & { readonly kind: 'RebootBegan'; readonly node: NodeId }
+
+/** spec/cluster/fencer.mu:35 */
+export type RebootSettled = Rec & { readonly kind: 'RebootSettled'; readonly node: NodeId }
+
+/**
+ * From the controller: the node has answered since the device reported its reboot.
+ * (spec/cluster/fencer.mu:37)
+ */
+export type TargetRuns = Rec & { readonly kind: 'TargetRuns'; readonly node: NodeId }
+
+/**
+ * An attempt was abandoned after these devices had switched off their power supplies of the node.
+ * (spec/cluster/fencer.mu:39)
  */
 export type LeftSwitchedOff = Rec & {
   readonly kind: 'LeftSwitchedOff'
@@ -119,14 +136,14 @@ export type LeftSwitchedOff = Rec & {
 
 /**
  * Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
- * (spec/cluster/fencer.mu:36)
+ * (spec/cluster/fencer.mu:41)
  */
 export type Survey = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:37 */
+/** spec/cluster/fencer.mu:42 */
 export type Surveyed = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
 
-/** Asks the runtime to call a fence agent. `FenceAgentResult` is the result. (spec/cluster/fencer.mu:39) */
+/** Asks the runtime to call a fence agent. `FenceAgentResult` is the result. (spec/cluster/fencer.mu:44) */
 export type Shoot = Rec & {
   readonly kind: 'Shoot'
   readonly device: string
@@ -136,7 +153,7 @@ export type Shoot = Rec & {
   readonly timeout: number
 }
 
-/** spec/cluster/fencer.mu:40 */
+/** spec/cluster/fencer.mu:45 */
 export type Shot = Rec & {
   readonly kind: 'Shot'
   readonly device: string
@@ -146,17 +163,17 @@ export type Shot = Rec & {
 
 /**
  * From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level.
- * (spec/cluster/fencer.mu:42)
+ * (spec/cluster/fencer.mu:47)
  */
 export type SelfFencing = Rec & { readonly kind: 'SelfFencing'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * To `cluster/watchdog`: wait, on this ring, until the node's watchdog has reset it. `ResetOver` is the result.
- * (spec/cluster/fencer.mu:44)
+ * (spec/cluster/fencer.mu:49)
  */
 export type AwaitReset = Rec & { readonly kind: 'AwaitReset'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:45 */
+/** spec/cluster/fencer.mu:50 */
 export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeId; readonly done: boolean }
 
 /**
@@ -166,7 +183,8 @@ export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeI
  * - `fallbacks`: the levels that have not been tried.
  * - `void`: the target may have run resources since the attempt began, so a success proves nothing.
  * - `revivable`: `Rejoined` may clear `void`. This is false once the target has restarted, or if a device provides unfencing.
- * (spec/cluster/fencer.mu:56)
+ * - `held`: the call in progress is a reboot, and the target has since shared rings only with nodes that knew of it. Even if the attempt
+ * is void, the target has then started nothing since that reboot. (spec/cluster/fencer.mu:63)
  */
 export type Attempt = Rec & {
   readonly request: Request
@@ -174,6 +192,7 @@ export type Attempt = Rec & {
   readonly fallbacks: List<List<Call>>
   readonly void: boolean
   readonly revivable: boolean
+  readonly held: boolean
 }
 
 export const RequestShape: RecordShape = {
@@ -233,6 +252,27 @@ export const ReappearedShape: RecordShape = {
 export const SwitchedOffLateShape: RecordShape = {
   kind: 'record',
   name: 'SwitchedOffLate',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const RebootBeganShape: RecordShape = {
+  kind: 'record',
+  name: 'RebootBegan',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const RebootSettledShape: RecordShape = {
+  kind: 'record',
+  name: 'RebootSettled',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const TargetRunsShape: RecordShape = {
+  kind: 'record',
+  name: 'TargetRuns',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
@@ -316,17 +356,20 @@ export const AttemptShape: RecordShape = {
     { name: 'fallbacks', shape: { kind: 'list', of: { kind: 'list', of: CallShape } } },
     { name: 'void', shape: { kind: 'bool' } },
     { name: 'revivable', shape: { kind: 'bool' } },
+    { name: 'held', shape: { kind: 'bool' } },
   ],
 }
 
 const Call$ = maker<Call>('device', 'action', 'required')
 const delay$ = maker<Delay>('kind', 'node')
-const Survey$ = maker<Survey>('kind', 'node')
-const Attempt$ = maker<Attempt>('request', 'calls', 'fallbacks', 'void', 'revivable')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
+const RebootSettled$ = maker<RebootSettled>('kind', 'node')
+const Survey$ = maker<Survey>('kind', 'node')
+const Attempt$ = maker<Attempt>('request', 'calls', 'fallbacks', 'void', 'revivable', 'held')
 const SwitchedOffLate$ = maker<SwitchedOffLate>('kind', 'node')
 const AwaitReset$ = maker<AwaitReset>('kind', 'node')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const RebootBegan$ = maker<RebootBegan>('kind', 'node')
 const Shoot$ = maker<Shoot>('kind', 'device', 'node', 'name', 'action', 'timeout')
 const LeftSwitchedOff$ = maker<LeftSwitchedOff>('kind', 'node', 'devices')
 
@@ -342,6 +385,10 @@ export interface FencerState {
   readonly wanted: SortedMap<NodeId, Request>
   /** The attempts in progress, by target. They outlast rings, because fencing a member causes a new ring. */
   readonly attempts: SortedMap<NodeId, Attempt>
+  /**
+   * Held members whose reboot a device has reported, with the calls that succeeded. Each will either answer or be lost.
+   */
+  readonly rebooted: SortedMap<NodeId, SortedSet<Call>>
   /** The nodes from the last `SelfFencing`. */
   readonly selfFencing: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -361,6 +408,7 @@ function fresh(): FencerState {
     heard: emptySet<NodeId>(),
     wanted: emptyMap<NodeId, Request>(),
     attempts: emptyMap<NodeId, Attempt>(),
+    rebooted: emptyMap<NodeId, SortedSet<Call>>(),
     selfFencing: emptySet<NodeId>(),
     armed: emptySet(),
   }
@@ -372,6 +420,7 @@ function copy(state: FencerState): Open<FencerState> {
     heard: state.heard,
     wanted: state.wanted,
     attempts: state.attempts,
+    rebooted: state.rebooted,
     selfFencing: state.selfFencing,
     armed: state.armed,
   }
@@ -382,6 +431,7 @@ function react(name: string): Reaction<FencerWork> {
   return match<string, Reaction<FencerWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('TargetRuns', () => (x, { body }) => onTargetRuns(x, body as TargetRuns))
     .with('Rejoined', () => (x, { body }) => onRejoined(x, body as Rejoined))
     .with('Reappeared', () => (x, { body }) => onReappeared(x, body as Reappeared))
     .with('FencingWanted', () => (x, { body }) => onFencingWanted(x, body as FencingWanted))
@@ -394,90 +444,109 @@ function react(name: string): Reaction<FencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer.mu:72 */
+/** spec/cluster/fencer.mu:88 */
 function onRegular(x: FencerWork, { members }: Regular): void {
   const { state } = x
   for (const node of keysOf(state.wanted).items) {
     x.cancel(delayTimer(node))
   }
-  state.wanted = x.wrote(14, emptyMap<NodeId, Request>())
+  state.wanted = x.wrote(23, emptyMap<NodeId, Request>())
   for (const node2 of keysOf(state.attempts).items) {
-    if (x.asked(15, has(members, node2) || !subset(members, state.heard))) {
+    if (x.asked(24, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
-        16,
-        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '77:65'), { void: true })),
+        25,
+        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '93:65'), { void: true })),
       )
     }
+    if (x.asked(26, !subset(without(members, setOf<NodeId>([node2])), state.heard))) {
+      release(x, node2)
+    }
   }
-  state.heard = x.wrote(17, members)
+  for (const [node3, calls] of pairs(state.rebooted)) {
+    if (x.asked(27, !has(members, node3) && subset(members, state.heard))) {
+      x.emit(FencingOver$({ kind: 'FencingOver', node: node3, action: 'reboot', done: true, succeeded: calls }))
+    }
+    x.emit(RebootSettled$({ kind: 'RebootSettled', node: node3 }))
+  }
+  state.rebooted = x.wrote(28, emptyMap<NodeId, SortedSet<Call>>())
+  state.heard = x.wrote(29, members)
+}
+
+/** spec/cluster/fencer.mu:110 */
+function onTargetRuns(x: FencerWork, { node }: TargetRuns): void {
+  const { state } = x
+  if (!x.asked(30, has(state.rebooted, node))) return x.refuse(30) // no reboot awaits confirmation
+  state.rebooted = x.wrote(31, dropKeys(state.rebooted, setOf<NodeId>([node])))
+  x.emit(RebootSettled$({ kind: 'RebootSettled', node }))
 }
 
 /**
  * If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
- * this daemon has done, so the attempt is valid again. (spec/cluster/fencer.mu:84)
+ * this daemon has done, so the attempt is valid again. (spec/cluster/fencer.mu:118)
  */
 function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   const { state } = x
-  if (!x.asked(18, has(keysOf(state.attempts), node))) return x.refuse(18) // this node is not fencing the target
+  if (!x.asked(32, has(keysOf(state.attempts), node))) return x.refuse(32) // this node is not fencing the target
   state.attempts = x.wrote(
-    19,
+    33,
     put(
       state.attempts,
       node,
-      alter(valueAt(state.attempts, node, '86:5'), {
-        revivable: valueAt(state.attempts, node, '86:33').revivable && !restarted,
+      alter(valueAt(state.attempts, node, '120:5'), {
+        revivable: valueAt(state.attempts, node, '120:33').revivable && !restarted,
       }),
     ),
   )
   if (x.asked(
-    20,
-    valueAt(state.attempts, node, '87:8').revivable &&
-      itemAt(valueAt(state.attempts, node, '87:37').calls, 0, '87:37').action === 'reboot',
+    34,
+    valueAt(state.attempts, node, '121:8').revivable &&
+      itemAt(valueAt(state.attempts, node, '121:37').calls, 0, '121:37').action === 'reboot',
   )) {
     state.attempts = x.wrote(
-      21,
-      put(state.attempts, node, alter(valueAt(state.attempts, node, '88:7'), { void: false })),
+      35,
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '122:7'), { void: false })),
     )
   }
 }
 
-/** spec/cluster/fencer.mu:92 */
+/** spec/cluster/fencer.mu:126 */
 function onReappeared(x: FencerWork, { node }: Reappeared): void {
   const { state } = x
-  if (!x.asked(22, has(keysOf(state.attempts), node))) return x.refuse(22) // this node is not fencing the target
-  state.attempts = x.wrote(23, put(state.attempts, node, alter(valueAt(state.attempts, node, '94:5'), { void: true })))
+  if (!x.asked(36, has(keysOf(state.attempts), node))) return x.refuse(36) // this node is not fencing the target
+  state.attempts = x.wrote(37, put(state.attempts, node, alter(valueAt(state.attempts, node, '128:5'), { void: true })))
+  release(x, node)
 }
 
-/** spec/cluster/fencer.mu:97 */
+/** spec/cluster/fencer.mu:132 */
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.wanted = x.wrote(24, put(state.wanted, node, request))
+  state.wanted = x.wrote(38, put(state.wanted, node, request))
   begin(x, node)
 }
 
-/** spec/cluster/fencer.mu:101 */
+/** spec/cluster/fencer.mu:136 */
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
-  state.wanted = x.wrote(25, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(39, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:115 */
+/** spec/cluster/fencer.mu:150 */
 function onDelay(x: FencerWork, { node }: Delay): void {
   x.emit(Survey$({ kind: 'Survey', node }))
 }
 
-/** spec/cluster/fencer.mu:117 */
+/** spec/cluster/fencer.mu:152 */
 function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   const { state } = x
   // a new ring was installed meanwhile
-  if (!x.asked(26, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(26)
-  const request = valueAt(state.wanted, node, '119:19')
+  if (!x.asked(40, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(40)
+  const request = valueAt(state.wanted, node, '154:19')
   const levels = new List<List<Call>>(
     levelsOf(topology, request.action).items.map(l => concat(queriesOf(l), callsOf(l, request.action))),
   )
   state.attempts = x.wrote(
-    27,
+    41,
     put(
       state.attempts,
       node,
@@ -487,67 +556,76 @@ function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
         fallbacks: levels,
         void: false,
         revivable: !topology.devices.items.some(d => d.unfences),
+        held: false,
       }),
     ),
   )
+  if (x.asked(42, has(state.rebooted, node))) {
+    x.emit(RebootSettled$({ kind: 'RebootSettled', node }))
+  }
+  state.rebooted = x.wrote(43, dropKeys(state.rebooted, setOf<NodeId>([node])))
   nextLevel(x, node)
 }
 
-/** spec/cluster/fencer.mu:154 */
+/** spec/cluster/fencer.mu:192 */
 function onSelfFencing(x: FencerWork, { nodes }: SelfFencing): void {
   const { state } = x
-  state.selfFencing = x.wrote(28, nodes)
+  state.selfFencing = x.wrote(44, nodes)
 }
 
-/** spec/cluster/fencer.mu:155 */
+/** spec/cluster/fencer.mu:193 */
 function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   const { state } = x
   // the request was withdrawn
   if (!x.asked(
-    29,
-    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '156:35').action !== 'on',
-  )) return x.refuse(29)
+    45,
+    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '194:35').action !== 'on',
+  )) return x.refuse(45)
   x.emit(FencingOver$({
     kind: 'FencingOver',
     node,
-    action: valueAt(state.wanted, node, '157:36').action,
+    action: valueAt(state.wanted, node, '195:36').action,
     done: done2,
     succeeded: done2 ? setOf<Call>([selfReset]) : emptySet<Call>(),
   }))
-  state.wanted = x.wrote(30, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(46, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:178 */
+/** spec/cluster/fencer.mu:220 */
 function onShot(x: FencerWork, { device, node, done: done2 }: Shot): void {
   const { state } = x
   // no call of this device is in progress
   if (!x.asked(
-    31,
+    47,
     has(keysOf(state.attempts), node) &&
-      itemAt(valueAt(state.attempts, node, '179:37').calls, 0, '179:37').device === device,
-  )) return x.refuse(31)
-  const attempt = valueAt(state.attempts, node, '181:19')
-  if (x.asked(32, done2)) {
+      itemAt(valueAt(state.attempts, node, '221:37').calls, 0, '221:37').device === device,
+  )) return x.refuse(47)
+  if (x.asked(48, done2)) {
     state.attempts = x.wrote(
-      33,
+      49,
       put(
         state.attempts,
         node,
-        alter(valueAt(state.attempts, node, '182:15'), {
-          request: alter(valueAt(state.attempts, node, '182:15').request, {
-            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '182:81')])),
+        alter(valueAt(state.attempts, node, '224:7'), {
+          request: alter(valueAt(state.attempts, node, '224:7').request, {
+            succeeded: union(
+              valueAt(state.attempts, node, '224:43').request.succeeded,
+              setOf<Call>([itemAt(valueAt(state.attempts, node, '224:80').calls, 0, '224:80')]),
+            ),
           }),
         }),
       ),
     )
   }
-  const last2 = itemAt(attempt.calls, 0, '183:16').required && !drop(attempt.calls, 1).items.some(c => c.required)
-  if (x.asked(34, done2 && last2 && attempt.void && attempt.request.action !== 'on')) {
+  settleReboot(x, node, done2)
+  const attempt = valueAt(state.attempts, node, '227:19')
+  const last2 = itemAt(attempt.calls, 0, '228:16').required && !drop(attempt.calls, 1).items.some(c => c.required)
+  if (x.asked(50, done2 && last2 && attempt.void && attempt.request.action !== 'on')) {
     x.emit(SwitchedOffLate$({ kind: 'SwitchedOffLate', node }))
   }
-  if (x.asked(35, done2 || !itemAt(attempt.calls, 0, '187:20').required)) {
+  if (x.asked(51, done2 || !itemAt(attempt.calls, 0, '232:20').required)) {
     const rest = drop(attempt.calls, 1)
-    if (x.asked(36, attempt.void && rest.items.some(c2 => c2.required))) {
+    if (x.asked(52, attempt.void && rest.items.some(c2 => c2.required))) {
       abandon(x, node)
     } else {
       call(x, node, rest)
@@ -558,12 +636,21 @@ function onShot(x: FencerWork, { device, node, done: done2 }: Shot): void {
 }
 
 /** spec/cluster/fencer.mu:106 */
+function release(x: FencerWork, node: NodeId): void {
+  const { state } = x
+  if (x.asked(0, valueAt(state.attempts, node, '107:8').held)) {
+    x.emit(RebootSettled$({ kind: 'RebootSettled', node }))
+  }
+  state.attempts = x.wrote(1, put(state.attempts, node, alter(valueAt(state.attempts, node, '108:5'), { held: false })))
+}
+
+/** spec/cluster/fencer.mu:141 */
 function begin(x: FencerWork, node: NodeId): void {
   const { state } = x
-  if (!x.asked(0, has(keysOf(state.wanted), node))) return // the request is no longer open
-  if (!x.asked(1, !has(keysOf(state.attempts), node))) return // one attempt at a time
-  if (x.asked(2, valueAt(state.wanted, node, '109:8').delay > 0)) {
-    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '110:27').delay * 1, '110:27'), '110:7'))
+  if (!x.asked(2, has(keysOf(state.wanted), node))) return // the request is no longer open
+  if (!x.asked(3, !has(keysOf(state.attempts), node))) return // one attempt at a time
+  if (x.asked(4, valueAt(state.wanted, node, '144:8').delay > 0)) {
+    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '145:27').delay * 1, '145:27'), '145:7'))
   } else {
     x.emit(Survey$({ kind: 'Survey', node }))
   }
@@ -571,21 +658,21 @@ function begin(x: FencerWork, node: NodeId): void {
 
 /**
  * Starts the next level, falls back on the watchdog after the last, or fails the attempt.
- * (spec/cluster/fencer.mu:132)
+ * (spec/cluster/fencer.mu:170)
  */
 function nextLevel(x: FencerWork, node: NodeId): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '133:19')
+  const attempt = valueAt(state.attempts, node, '171:19')
   const level = first(attempt.fallbacks)
   matched: {
     if (level !== null) {
-      if (x.asked(3, isWanted(x, node) && !attempt.void)) {
+      if (x.asked(5, isWanted(x, node) && !attempt.void)) {
         state.attempts = x.wrote(
-          4,
+          6,
           put(
             state.attempts,
             node,
-            alter(valueAt(state.attempts, node, '136:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
+            alter(valueAt(state.attempts, node, '174:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
           ),
         )
         call(x, node, new List<Call>(level.items.filter(c => !has(attempt.request.succeeded, c))))
@@ -594,10 +681,10 @@ function nextLevel(x: FencerWork, node: NodeId): void {
     }
     if (level === null) {
       if (x.asked(
-        5,
+        7,
         isWanted(x, node) && !attempt.void && attempt.request.action !== 'on' && has(state.selfFencing, node),
       )) {
-        state.attempts = x.wrote(6, dropKeys(state.attempts, setOf<NodeId>([node])))
+        state.attempts = x.wrote(8, dropKeys(state.attempts, setOf<NodeId>([node])))
         x.emit(AwaitReset$({ kind: 'AwaitReset', node }))
         break matched
       }
@@ -611,12 +698,12 @@ function nextLevel(x: FencerWork, node: NodeId): void {
 
 /**
  * Makes the next call of a level, or succeeds if none is left. A call of a barred device fails at once.
- * (spec/cluster/fencer.mu:162)
+ * (spec/cluster/fencer.mu:200)
  */
 function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   const { state } = x
-  state.attempts = x.wrote(7, put(state.attempts, node, alter(valueAt(state.attempts, node, '163:5'), { calls })))
-  const request = valueAt(state.attempts, node, '164:19').request
+  state.attempts = x.wrote(9, put(state.attempts, node, alter(valueAt(state.attempts, node, '201:5'), { calls })))
+  const request = valueAt(state.attempts, node, '202:19').request
   const c = first(calls)
   matched: {
     if (c === null) {
@@ -624,12 +711,27 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       break matched
     }
     if (c !== null) {
-      if (x.asked(8, has(request.barred, c.device))) {
+      if (x.asked(10, has(request.barred, c.device))) {
         x.emit(Shot$({ kind: 'Shot', device: c.device, node, done: false }))
         break matched
       }
     }
     if (c !== null) {
+      state.attempts = x.wrote(
+        11,
+        put(
+          state.attempts,
+          node,
+          alter(valueAt(state.attempts, node, '207:9'), {
+            held: c.action === 'reboot' &&
+              valueAt(state.attempts, node, '207:57').revivable &&
+              !valueAt(state.attempts, node, '207:90').void,
+          }),
+        ),
+      )
+      if (x.asked(12, valueAt(state.attempts, node, '208:12').held)) {
+        x.emit(RebootBegan$({ kind: 'RebootBegan', node }))
+      }
       x.emit(Shoot$({
         kind: 'Shoot',
         device: c.device,
@@ -640,21 +742,44 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       }))
       break matched
     }
-    unmatched('165:5')
+    unmatched('203:5')
   }
+}
+
+/**
+ * After the result of a call. The reboot of a held target counts as its fencing, at once if the target has left again. A target that
+ * is still a member stays held, because it may have been rebooted before or after it rejoined.
+ * (spec/cluster/fencer.mu:242)
+ */
+function settleReboot(x: FencerWork, node: NodeId, done2: boolean): void {
+  const { state } = x
+  const late = done2 && valueAt(state.attempts, node, '243:25').held && valueAt(state.attempts, node, '243:49').void
+  if (x.asked(13, late && has(state.heard, node))) {
+    state.rebooted = x.wrote(14, put(state.rebooted, node, valueAt(state.attempts, node, '245:25').request.succeeded))
+    state.attempts = x.wrote(
+      15,
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '246:7'), { held: false })),
+    )
+  } else if (x.asked(16, late)) {
+    state.attempts = x.wrote(
+      17,
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '248:7'), { void: false })),
+    )
+  }
+  release(x, node)
 }
 
 /**
  * Ends a void attempt in the middle of a level. Power supplies that it has switched off stay off, as after a failed level: another
  * node may be fencing the same target, and an `on` between its `off` calls would keep the target running.
- * (spec/cluster/fencer.mu:197)
+ * (spec/cluster/fencer.mu:255)
  */
 function abandon(x: FencerWork, node: NodeId): void {
   const { state } = x
   const devices = setOf<string>(
-    valueAt(state.attempts, node, '198:39').request.succeeded.items.filter(c => c.action === 'off').map(c => c.device),
+    valueAt(state.attempts, node, '256:39').request.succeeded.items.filter(c => c.action === 'off').map(c => c.device),
   )
-  if (x.asked(9, size(devices) !== 0)) {
+  if (x.asked(18, size(devices) !== 0)) {
     x.emit(LeftSwitchedOff$({ kind: 'LeftSwitchedOff', node, devices }))
   }
   finish(x, node, false)
@@ -662,13 +787,13 @@ function abandon(x: FencerWork, node: NodeId): void {
 
 /**
  * Ends an attempt. A valid success is reported even if the request was withdrawn. If an open request remains unanswered, a new
- * attempt begins. (spec/cluster/fencer.mu:205)
+ * attempt begins. (spec/cluster/fencer.mu:263)
  */
 function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '206:19')
+  const attempt = valueAt(state.attempts, node, '264:19')
   const answers = isWanted(x, node) && !attempt.void
-  if (x.asked(10, answers || done2 && !attempt.void)) {
+  if (x.asked(19, answers || done2 && !attempt.void)) {
     x.emit(FencingOver$({
       kind: 'FencingOver',
       node,
@@ -677,9 +802,9 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
       succeeded: attempt.request.succeeded,
     }))
   }
-  state.attempts = x.wrote(11, dropKeys(state.attempts, setOf<NodeId>([node])))
-  if (x.asked(12, answers)) {
-    state.wanted = x.wrote(13, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.attempts = x.wrote(20, dropKeys(state.attempts, setOf<NodeId>([node])))
+  if (x.asked(21, answers)) {
+    state.wanted = x.wrote(22, dropKeys(state.wanted, setOf<NodeId>([node])))
   } else {
     begin(x, node)
   }
@@ -687,13 +812,13 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
 
 /**
  * Whether the attempt still answers an open request. An off also answers a request to reboot: a node that an operator switches off
- * is lost before the device answers, and must not be rebooted because of that. (spec/cluster/fencer.mu:148)
+ * is lost before the device answers, and must not be rebooted because of that. (spec/cluster/fencer.mu:186)
  */
 function isWanted({ state }: FencerReading, node: NodeId): boolean {
-  const action = valueAt(state.attempts, node, '149:18').request.action
+  const action = valueAt(state.attempts, node, '187:18').request.action
   return has(keysOf(state.wanted), node) &&
-    (valueAt(state.wanted, node, '151:33').action === action ||
-      action === 'off' && valueAt(state.wanted, node, '151:86').action === 'reboot')
+    (valueAt(state.wanted, node, '189:33').action === action ||
+      action === 'off' && valueAt(state.wanted, node, '189:86').action === 'reboot')
 }
 
 const settings: Settings<FencerConfig> = {
@@ -703,43 +828,59 @@ const settings: Settings<FencerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 107, column: 10, text: 'node in keys(wanted)', reason: 'the request is no longer open' },
-  /* 1 */ { kind: 'when', file, line: 108, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
-  /* 2 */ { kind: 'if', file, line: 109, column: 8, text: 'wanted[node].delay > 0' },
-  /* 3 */ { kind: 'where', file, line: 135, column: 25, text: 'isWanted(node) and not attempt.void' },
-  /* 4 */ { kind: 'assign', file, line: 136, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
-  /* 5 */ { kind: 'where', file, line: 139, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
-  /* 6 */ { kind: 'assign', file, line: 140, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 7 */ { kind: 'assign', file, line: 163, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
-  /* 8 */ { kind: 'where', file, line: 167, column: 21, text: 'c.device in request.barred' },
-  /* 9 */ { kind: 'if', file, line: 199, column: 8, text: 'devices != {}' },
-  /* 10 */ { kind: 'if', file, line: 208, column: 8, text: 'answers or done and not attempt.void' },
-  /* 11 */ { kind: 'assign', file, line: 211, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 12 */ { kind: 'if', file, line: 212, column: 8, text: 'answers' },
-  /* 13 */ { kind: 'assign', file, line: 212, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 14 */ { kind: 'assign', file, line: 74, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 15 */ { kind: 'if', file, line: 77, column: 10, text: 'node in members or not members subset currentMembers' },
-  /* 16 */ { kind: 'assign', file, line: 77, column: 65, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 17 */ { kind: 'assign', file, line: 79, column: 5, text: 'currentMembers := members', field: 'heard' },
-  /* 18 */ { kind: 'when', file, line: 85, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
-  /* 19 */ { kind: 'assign', file, line: 86, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
-  /* 20 */ { kind: 'if', file, line: 87, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
-  /* 21 */ { kind: 'assign', file, line: 88, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
-  /* 22 */ { kind: 'when', file, line: 93, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
-  /* 23 */ { kind: 'assign', file, line: 94, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 24 */ { kind: 'assign', file, line: 98, column: 5, text: 'wanted[node] := request', field: 'wanted' },
-  /* 25 */ { kind: 'assign', file, line: 103, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 26 */ { kind: 'when', file, line: 118, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring was installed meanwhile' },
-  /* 27 */ { kind: 'assign', file, line: 121, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
-  /* 28 */ { kind: 'assign', file, line: 154, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
-  /* 29 */ { kind: 'when', file, line: 156, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'the request was withdrawn' },
-  /* 30 */ { kind: 'assign', file, line: 158, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 31 */ { kind: 'when', file, line: 179, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'no call of this device is in progress' },
-  /* 32 */ { kind: 'if', file, line: 182, column: 8, text: 'done' },
-  /* 33 */ { kind: 'assign', file, line: 182, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
-  /* 34 */ { kind: 'if', file, line: 184, column: 8, text: 'done and last and attempt.void and attempt.request.action != "on"' },
-  /* 35 */ { kind: 'if', file, line: 187, column: 8, text: 'done or not attempt.calls[0].required' },
-  /* 36 */ { kind: 'if', file, line: 189, column: 10, text: 'attempt.void and exists c in rest: c.required' },
+  /* 0 */ { kind: 'if', file, line: 107, column: 8, text: 'attempts[node].held' },
+  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'attempts[node].held := false', field: 'attempts' },
+  /* 2 */ { kind: 'when', file, line: 142, column: 10, text: 'node in keys(wanted)', reason: 'the request is no longer open' },
+  /* 3 */ { kind: 'when', file, line: 143, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
+  /* 4 */ { kind: 'if', file, line: 144, column: 8, text: 'wanted[node].delay > 0' },
+  /* 5 */ { kind: 'where', file, line: 173, column: 25, text: 'isWanted(node) and not attempt.void' },
+  /* 6 */ { kind: 'assign', file, line: 174, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
+  /* 7 */ { kind: 'where', file, line: 177, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
+  /* 8 */ { kind: 'assign', file, line: 178, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 9 */ { kind: 'assign', file, line: 201, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
+  /* 10 */ { kind: 'where', file, line: 205, column: 21, text: 'c.device in request.barred' },
+  /* 11 */ { kind: 'assign', file, line: 207, column: 9, text: 'attempts[node].held := c.action == "reboot" and attempts[node].revivable and not attempts[node].void', field: 'attempts' },
+  /* 12 */ { kind: 'if', file, line: 208, column: 12, text: 'attempts[node].held' },
+  /* 13 */ { kind: 'if', file, line: 244, column: 8, text: 'late and node in currentMembers' },
+  /* 14 */ { kind: 'assign', file, line: 245, column: 7, text: 'rebooted[node] := attempts[node].request.succeeded', field: 'rebooted' },
+  /* 15 */ { kind: 'assign', file, line: 246, column: 7, text: 'attempts[node].held := false', field: 'attempts' },
+  /* 16 */ { kind: 'if', file, line: 247, column: 15, text: 'late' },
+  /* 17 */ { kind: 'assign', file, line: 248, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 18 */ { kind: 'if', file, line: 257, column: 8, text: 'devices != {}' },
+  /* 19 */ { kind: 'if', file, line: 266, column: 8, text: 'answers or done and not attempt.void' },
+  /* 20 */ { kind: 'assign', file, line: 269, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 21 */ { kind: 'if', file, line: 270, column: 8, text: 'answers' },
+  /* 22 */ { kind: 'assign', file, line: 270, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 23 */ { kind: 'assign', file, line: 90, column: 5, text: 'wanted := {}', field: 'wanted' },
+  /* 24 */ { kind: 'if', file, line: 93, column: 10, text: 'node in members or not members subset currentMembers' },
+  /* 25 */ { kind: 'assign', file, line: 93, column: 65, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 26 */ { kind: 'if', file, line: 94, column: 10, text: 'not members - { node } subset currentMembers' },
+  /* 27 */ { kind: 'if', file, line: 97, column: 10, text: 'node not in members and members subset currentMembers' },
+  /* 28 */ { kind: 'assign', file, line: 102, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 29 */ { kind: 'assign', file, line: 103, column: 5, text: 'currentMembers := members', field: 'heard' },
+  /* 30 */ { kind: 'when', file, line: 111, column: 10, text: 'node in rebooted', reason: 'no reboot awaits confirmation' },
+  /* 31 */ { kind: 'assign', file, line: 112, column: 5, text: 'rebooted := rebooted - { node }', field: 'rebooted' },
+  /* 32 */ { kind: 'when', file, line: 119, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
+  /* 33 */ { kind: 'assign', file, line: 120, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
+  /* 34 */ { kind: 'if', file, line: 121, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
+  /* 35 */ { kind: 'assign', file, line: 122, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 36 */ { kind: 'when', file, line: 127, column: 10, text: 'node in keys(attempts)', reason: 'this node is not fencing the target' },
+  /* 37 */ { kind: 'assign', file, line: 128, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 38 */ { kind: 'assign', file, line: 133, column: 5, text: 'wanted[node] := request', field: 'wanted' },
+  /* 39 */ { kind: 'assign', file, line: 138, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 40 */ { kind: 'when', file, line: 153, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring was installed meanwhile' },
+  /* 41 */ { kind: 'assign', file, line: 156, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences, held: false )', field: 'attempts' },
+  /* 42 */ { kind: 'if', file, line: 164, column: 8, text: 'node in rebooted' },
+  /* 43 */ { kind: 'assign', file, line: 165, column: 5, text: 'rebooted := rebooted - { node }', field: 'rebooted' },
+  /* 44 */ { kind: 'assign', file, line: 192, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
+  /* 45 */ { kind: 'when', file, line: 194, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'the request was withdrawn' },
+  /* 46 */ { kind: 'assign', file, line: 196, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 47 */ { kind: 'when', file, line: 221, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'no call of this device is in progress' },
+  /* 48 */ { kind: 'if', file, line: 223, column: 8, text: 'done' },
+  /* 49 */ { kind: 'assign', file, line: 224, column: 7, text: 'attempts[node].request.succeeded := attempts[node].request.succeeded + { attempts[node].calls[0] }', field: 'attempts' },
+  /* 50 */ { kind: 'if', file, line: 229, column: 8, text: 'done and last and attempt.void and attempt.request.action != "on"' },
+  /* 51 */ { kind: 'if', file, line: 232, column: 8, text: 'done or not attempt.calls[0].required' },
+  /* 52 */ { kind: 'if', file, line: 234, column: 10, text: 'attempt.void and exists c in rest: c.required' },
 ]
 
 const rules: Rules<FencerConfig, FencerState> = {
@@ -747,6 +888,11 @@ const rules: Rules<FencerConfig, FencerState> = {
     { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'wanted', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'attempts', shape: { kind: 'map', key: { kind: 'node' }, of: AttemptShape }, durable: false },
+    {
+      name: 'rebooted',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: CallShape } },
+      durable: false,
+    },
     { name: 'selfFencing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
@@ -754,16 +900,33 @@ const rules: Rules<FencerConfig, FencerState> = {
   draft: (before, write) => produce<FencerState, Open<FencerState>>(before, write),
 }
 
-/** spec/cluster/fencer.mu:58 */
+/** spec/cluster/fencer.mu:72 */
 export const Fencer: Machine<FencerConfig, FencerState, {
-  hears: Regular | Rejoined | Reappeared | FencingWanted | FencingWithdrawn | Surveyed | SelfFencing | ResetOver | Shot,
-  emits: Survey | AwaitReset | Shot | Shoot | LeftSwitchedOff | FencingOver | SwitchedOffLate,
+  hears: Regular
+    | TargetRuns
+    | Rejoined
+    | Reappeared
+    | FencingWanted
+    | FencingWithdrawn
+    | Surveyed
+    | SelfFencing
+    | ResetOver
+    | Shot,
+  emits: RebootSettled
+    | Survey
+    | AwaitReset
+    | Shot
+    | RebootBegan
+    | Shoot
+    | LeftSwitchedOff
+    | FencingOver
+    | SwitchedOffLate,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '146a3240143e3bbf4d4d1bebe930bf3f3b13588cbf02a8ec31fdc141c1bc270a',
+  hash: 'c8692a64c120ad193d7aa6cb1aa26ab77650bd8e7773133a519002cbac58781a',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -771,6 +934,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   receives: [],
   hears: [
     RegularShape,
+    TargetRunsShape,
     RejoinedShape,
     ReappearedShape,
     FencingWantedShape,
@@ -782,9 +946,11 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   ],
   sends: [],
   emits: [
+    RebootSettledShape,
     SurveyShape,
     AwaitResetShape,
     ShotShape,
+    RebootBeganShape,
     ShootShape,
     LeftSwitchedOffShape,
     FencingOverShape,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'e720efb02ac08f14c1664f0839f5ff72b4db98ee049217ce13cf9c11dd9d480a',
+  hash: '3b55f4c50546e9198c4ed92d2fe04a68f7a321cccfca7ff5d3c660fa8815f193',
   config: settings.fields,
   phases: [],
   state: rules.state,

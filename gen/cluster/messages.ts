@@ -14,21 +14,13 @@ import {
   AttributeValueShape,
   withAttributes,
 } from '../cluster/attribute-values.ts'
+import { type CleanupRequest, CleanupRequestShape } from '../cluster/cleanup.ts'
 import { type Edit, type EditLog, EditLogShape, EditShape } from '../cluster/edits.ts'
 import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import { type Request, RequestShape } from '../cluster/fencer.ts'
 import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
-import {
-  type Ending,
-  EndingShape,
-  type Instance,
-  InstanceShape,
-  type Job,
-  JobShape,
-  type Own,
-  OwnShape,
-} from '../cluster/outcomes.ts'
+import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
 import { type Absence, AbsenceShape } from '../cluster/peers.ts'
 import { type Notice, NoticeShape } from '../cluster/recovery.ts'
 import {
@@ -40,7 +32,7 @@ import {
   TenureShape,
 } from '../cluster/remote-messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
-import { type Cib, CibShape } from '../policy/cib.ts'
+import { type Change, ChangeShape, type Cib, CibShape } from '../policy/cib.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import type { Value } from '../policy/values.ts'
@@ -58,17 +50,17 @@ const { itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster/messages.mu:24)
+ * (spec/cluster/messages.mu:25)
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:28)
+ * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:29)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:30) */
+/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:31) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
@@ -78,7 +70,7 @@ export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
  * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:38)
+ * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:39)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -91,7 +83,7 @@ export type Configuration = Rec & {
 
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster/messages.mu:47)
+ * (spec/cluster/messages.mu:48)
  */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
@@ -105,10 +97,10 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `panics`: the sender's cluster has had quorum at some time, which `no-quorum-policy=fence` requires before it takes effect.
  * - `now`: the cluster time known to the sender, in seconds.
  * - `own`: the sender's resource history and fail counts.
- * - `cleanups`: resources on the sender whose cleanup is still to be done.
+ * - `rebooting`: the nodes for which the sender has called a device to reboot them, and the ring of each call (see `controller/reboots`).
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster/messages.mu:61)
+ * (spec/cluster/messages.mu:62)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -118,13 +110,13 @@ export type Report = Rec & {
   readonly panics: boolean
   readonly now: number
   readonly own: Own
-  readonly cleanups: SortedSet<string>
+  readonly rebooting: SortedMap<NodeId, number>
   readonly unprobed: SortedSet<Job>
   readonly absences: SortedMap<NodeId, Absence>
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:76) */
+/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:77) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -136,8 +128,8 @@ export type Order =
     readonly validFor: number
     readonly standby: boolean
   }
-  | Rec & { readonly kind: 'CleanUp'; readonly resource: string }
-  | Rec & { readonly kind: 'CleanUpOn'; readonly resource: string; readonly node: NodeId }
+  | Rec & { readonly kind: 'CleanUp'; readonly cleanup: CleanupRequest }
+  | Rec & { readonly kind: 'FailResource'; readonly resource: string; readonly node: NodeId }
   | Rec & { readonly kind: 'ConfirmFenced'; readonly node: NodeId }
   | Rec & { readonly kind: 'Fence'; readonly node: NodeId; readonly action: string }
   | Rec & { readonly kind: 'Retire' }
@@ -145,11 +137,17 @@ export type Order =
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/messages.mu:103)
+ * was sent on an earlier ring. (spec/cluster/messages.mu:104)
  */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
-  | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
+  | Rec & {
+    readonly kind: 'Offers'
+    readonly ring: Ring
+    readonly revision: Revision
+    readonly served: boolean
+    readonly protocol: number
+  }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
   | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
   | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
@@ -195,7 +193,6 @@ export type CibWord =
   | Rec & { readonly kind: 'GivesUp'; readonly ring: Ring; readonly satellites: SortedSet<NodeId> }
   | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
-  | Rec & { readonly kind: 'CanReload'; readonly place: Place; readonly instances: SortedSet<Instance> }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
   | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
   | Rec & {
@@ -204,95 +201,94 @@ export type CibWord =
     readonly done: boolean
     readonly succeeded: SortedSet<Call>
   }
+  | Rec & { readonly kind: 'RebootReported'; readonly ring: Ring; readonly node: NodeId }
+  | Rec & { readonly kind: 'StillRunning'; readonly ring: Ring; readonly fencer: NodeId }
+  | Rec & { readonly kind: 'RebootOver'; readonly node: NodeId }
   | Rec & { readonly kind: 'Unfenced'; readonly node: NodeId; readonly done: boolean }
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:179) */
+/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:185) */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:181) */
+/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:187) */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/messages.mu:185)
+ * (spec/cluster/messages.mu:191)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** The result of `RunAgent`. (spec/cluster/messages.mu:187) */
+/** The result of `RunAgent`. (spec/cluster/messages.mu:193) */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
 /**
  * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/messages.mu:189)
+ * (spec/cluster/messages.mu:195)
  */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
- * other parameters than the stored CIB has. (spec/cluster/messages.mu:192)
+ * other parameters than the stored CIB has. (spec/cluster/messages.mu:198)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
- * Asks which of these instances differ from the CIB only in parameters that their agents can reload.
- * (spec/cluster/messages.mu:194)
+ * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
+ * (spec/cluster/messages.mu:200)
  */
-export type CompareParameters = Rec & {
-  readonly kind: 'CompareParameters'
-  readonly place: Place
-  readonly instances: SortedSet<Instance>
-}
+export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; readonly job: Job }
 
-/** The answer to `CompareParameters`. (spec/cluster/messages.mu:196) */
+/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:202) */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
-  readonly place: Place
-  readonly reloadable: SortedSet<Instance>
+  readonly job: Job
+  readonly change: Change
 }
 
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/messages.mu:199)
+ * (spec/cluster/messages.mu:205)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
 /**
  * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/messages.mu:201)
+ * (spec/cluster/messages.mu:207)
  */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** Withdraws an unanswered request. (spec/cluster/messages.mu:203) */
+/** Withdraws an unanswered request. (spec/cluster/messages.mu:209) */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:205) */
+/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:211) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:208) */
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:214) */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:210) */
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:216) */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
 /**
  * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/messages.mu:212)
+ * (spec/cluster/messages.mu:218)
  */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:215) */
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:221) */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:217) */
+/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:223) */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:220)
+ * this node's previous configuration. (spec/cluster/messages.mu:226)
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -302,29 +298,29 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:222)
+ * (spec/cluster/messages.mu:228)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:224) */
+/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:230) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:226) */
+/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:232) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
 /**
  * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:228)
+ * (spec/cluster/messages.mu:234)
  */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /**
  * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:230)
+ * (spec/cluster/messages.mu:236)
  */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
@@ -333,13 +329,13 @@ export type AttributesAre = Rec & {
 
 /**
  * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:232)
+ * (spec/cluster/messages.mu:238)
  */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:234)
+ * (spec/cluster/messages.mu:240)
  */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
@@ -350,14 +346,14 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:236)
+ * (spec/cluster/messages.mu:242)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
- * was computed from, at sequence number `place`, since the configuration may change again in the same step.
- * (spec/cluster/messages.mu:239)
+ * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
+ * to a later transition. (spec/cluster/messages.mu:246)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -365,27 +361,28 @@ export type Planned = Rec & {
   readonly host: number
   readonly cluster: Cluster
   readonly place: Place
+  readonly deferred: SortedSet<number>
 }
 
 /**
- * To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
- * (spec/cluster/messages.mu:241)
+ * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
+ * (spec/cluster/messages.mu:248)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:242 */
+/** spec/cluster/messages.mu:249 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:244) */
+/** From the executor: the result of an operation. (spec/cluster/messages.mu:251) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:246) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:253) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:250)
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:257)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -398,29 +395,29 @@ export type Expecting = Rec & {
 
 /**
  * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:258)
+ * (spec/cluster/messages.mu:265)
  */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:260)
+ * (spec/cluster/messages.mu:267)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:262)
+ * (spec/cluster/messages.mu:269)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:264) */
+/** A satellite has reported its whole state. (spec/cluster/messages.mu:271) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:266) */
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:273) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:268) */
+/** The result of an operation on a satellite. (spec/cluster/messages.mu:275) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -428,18 +425,18 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:270) */
+/** A satellite wants to shut down. (spec/cluster/messages.mu:277) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /**
  * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:272)
+ * (spec/cluster/messages.mu:279)
  */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:274)
+ * (spec/cluster/messages.mu:281)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -505,7 +502,7 @@ export const ReportShape: RecordShape = {
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'now', shape: { kind: 'int' } },
     { name: 'own', shape: OwnShape },
-    { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'rebooting', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
     { name: 'unprobed', shape: { kind: 'set', of: JobShape } },
     { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
     { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
@@ -544,9 +541,9 @@ export const OrderShape: EnumShape = {
         { name: 'standby', shape: { kind: 'bool' } },
       ],
     },
-    { name: 'CleanUp', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
+    { name: 'CleanUp', fields: [{ name: 'cleanup', shape: CleanupRequestShape }] },
     {
-      name: 'CleanUpOn',
+      name: 'FailResource',
       fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'node', shape: { kind: 'node' } }],
     },
     { name: 'ConfirmFenced', fields: [{ name: 'node', shape: { kind: 'node' } }] },
@@ -567,6 +564,7 @@ export const CibWordShape: EnumShape = {
         { name: 'ring', shape: RingShape },
         { name: 'revision', shape: RevisionShape },
         { name: 'served', shape: { kind: 'bool' } },
+        { name: 'protocol', shape: { kind: 'int' } },
       ],
     },
     {
@@ -671,10 +669,6 @@ export const CibWordShape: EnumShape = {
       name: 'InDoubt',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
     },
-    {
-      name: 'CanReload',
-      fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
-    },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
     { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
     {
@@ -685,6 +679,9 @@ export const CibWordShape: EnumShape = {
         { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
       ],
     },
+    { name: 'RebootReported', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    { name: 'StillRunning', fields: [{ name: 'ring', shape: RingShape }, { name: 'fencer', shape: { kind: 'node' } }] },
+    { name: 'RebootOver', fields: [{ name: 'node', shape: { kind: 'node' } }] },
     {
       name: 'Unfenced',
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'done', shape: { kind: 'bool' } }],
@@ -740,14 +737,14 @@ export const CompareParametersShape: RecordShape = {
   kind: 'record',
   name: 'CompareParameters',
   tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+  fields: [{ name: 'job', shape: JobShape }],
 }
 
 export const ParametersComparedShape: RecordShape = {
   kind: 'record',
   name: 'ParametersCompared',
   tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'reloadable', shape: { kind: 'set', of: InstanceShape } }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'change', shape: ChangeShape }],
 }
 
 export const AskShape: RecordShape = {
@@ -888,6 +885,7 @@ export const PlannedShape: RecordShape = {
     { name: 'host', shape: { kind: 'int' } },
     { name: 'cluster', shape: ClusterShape },
     { name: 'place', shape: PlaceShape },
+    { name: 'deferred', shape: { kind: 'set', of: { kind: 'int' } } },
   ],
 }
 
@@ -996,31 +994,31 @@ const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandt
  */
 export const shutdownBarrierId: number = 0
 
-/** spec/cluster/messages.mu:276 */
+/** spec/cluster/messages.mu:283 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '276:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '283:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:277 */
+/** spec/cluster/messages.mu:284 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:280) */
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:287) */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:286) */
+/** A boolean as the value of an attribute. (spec/cluster/messages.mu:293) */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:290) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:297) */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -1032,8 +1030,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '293:44'), valueAt(written, n, '293:64')),
-          '293:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '300:44'), valueAt(written, n, '300:64')),
+          '300:5',
         ),
       }),
     })

@@ -555,7 +555,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '1d5e7c6b317c7c72ffa66d8b4f4aa298f9165cdfd1a9dc45e80db53a00066b04',
+  hash: 'bf589aedcd9fb080fa5ddccfa1605ec3986820e42a768e3c801536a337356de7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -9,6 +9,8 @@ import {
   first,
   given,
   has,
+  includes,
+  indices,
   keysOf,
   last,
   size,
@@ -19,6 +21,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
 import {
+  type Change,
   type Cib,
   type Failures,
   FailuresShape,
@@ -34,18 +37,29 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
 /**
  * A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
  *
- * The numbers are Pacemaker's. Execution status -1 is pending, 0 done, and 7 not installed. Exit code 0 is success, 5 not installed,
- * 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `isLastFailure` set is
- * the record of the last failure, and one whose `parameters` are `Restarting` has outdated parameters.
+ * The `History` of a resource on a node holds, oldest first:
+ *
+ * - its last action: the latest completed probe, start, stop, promotion, demotion or half of a migration;
+ * - its last failure, which is a copy of the failed operation with `isLastFailure` set;
+ * - the latest result of each recurring monitor, for exactly as long as the executor repeats that monitor;
+ * - the operations in flight, as pending entries.
+ *
+ * It also names the agent that the resource was started with. The parameters of that start may be secret, so they stay with the
+ * node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
+ * or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began.
+ *
+ * The numbers are Pacemaker's. Execution status -1 is pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
+ * installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
  */
 
 const file = 'spec/cluster/outcomes.mu'
 const { div, int, itemAt, range, replaceAt, round, sum } = partialOps(file)
 
 /**
- * A resource operation. `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
+ * A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
+ * `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
  * milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
- * (spec/cluster/outcomes.mu:14)
+ * (spec/cluster/outcomes.mu:25)
  */
 export type Job = Rec & {
   readonly name: string
@@ -60,12 +74,12 @@ export type Job = Rec & {
   readonly notifies: Key | null
 }
 
-/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:28) */
+/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:39) */
 export type Instance = Rec & { readonly name: string; readonly number: number | null }
 
 /**
  * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
- * failure. (spec/cluster/outcomes.mu:32)
+ * failure. (spec/cluster/outcomes.mu:43)
  */
 export type Ending = Rec & {
   readonly status: number
@@ -76,7 +90,7 @@ export type Ending = Rec & {
 
 /**
  * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
- * memory. (spec/cluster/outcomes.mu:36)
+ * memory. (spec/cluster/outcomes.mu:47)
  */
 export type Own = Rec & {
   readonly transient: List<Block>
@@ -150,11 +164,31 @@ const Outcome$ = maker<Outcome>(
   'target',
   'parameters',
 )
-const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', 'outcomes')
+const History$ = maker<History>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'outcomes',
+  'changedSinceStart',
+  'cleanedUp',
+)
 const Failures$ = maker<Failures>('name', 'number', 'count', 'last', 'task', 'interval', 'reason')
-const Instance$ = maker<Instance>('name', 'number')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
+const Job$ = maker<Job>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'task',
+  'interval',
+  'timeout',
+  'expected',
+  'notifies',
+)
 
 export const emptyHistory: Own = Own$({
   transient: List.of<Block>(),
@@ -162,9 +196,12 @@ export const emptyHistory: Own = Own$({
   histories: List.of<History>(),
 })
 
+/** The exit codes of `compare`. */
+export const comparisons: List<Change> = List.of<Change>('Same', 'Restarting', 'Reloadable')
+
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:39 */
+/** spec/cluster/outcomes.mu:50 */
 export function nodeHistoryOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -173,17 +210,17 @@ export function nodeHistoryOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:49 */
+/** spec/cluster/outcomes.mu:60 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:51 */
+/** spec/cluster/outcomes.mu:62 */
 export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
-/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:54) */
+/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:65) */
 export function isConfigured(job: Job, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
@@ -192,15 +229,20 @@ export function isConfigured(job: Job, cib: Cib): boolean {
 
 /**
  * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
- * counts as its healthy form. (spec/cluster/outcomes.mu:60)
+ * counts as its healthy form. (spec/cluster/outcomes.mu:71)
  */
 export function failed(job: Job, ending: Ending): boolean {
-  const code: number = ending.code === 190 ? 0 : ending.code === 191 ? 8 : ending.code
-  const answered = isProbe(job) && (code === 0 || code === 7 || code === 8)
-  return ending.status !== 0 || code !== job.expected && !answered
+  return isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
 }
 
-/** spec/cluster/outcomes.mu:66 */
+/** spec/cluster/outcomes.mu:73 */
+export function isFailure(task: string, interval: number, expected: number, status: number, given2: number): boolean {
+  const code: number = given2 === 190 ? 0 : given2 === 191 ? 8 : given2
+  const answered = task === 'monitor' && interval === 0 && (code === 0 || code === 7 || code === 8)
+  return status !== 0 || code !== expected && !answered
+}
+
+/** spec/cluster/outcomes.mu:82 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -218,30 +260,58 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 }
 
 /**
- * Whether a result of `job` replaces this entry. A history keeps the last non-recurring operation, the last result of each recurring
- * operation, and the last failure. (spec/cluster/outcomes.mu:83)
+ * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
+ * (spec/cluster/outcomes.mu:98)
  */
-export function replaces(o: Outcome, job: Job): boolean {
-  return !o.latest && o.interval === job.interval && (job.interval === 0 || o.task === job.task)
+export function isAction(task: string): boolean {
+  return !among<string>(task, 'notify', 'reload-agent', 'compare', 'asyncmon')
 }
 
-/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:87) */
+/** spec/cluster/outcomes.mu:99 */
+export function isActionEntry(o: Outcome): boolean {
+  return o.interval === 0 && !o.latest && isAction(o.task)
+}
+
+/** spec/cluster/outcomes.mu:100 */
+export function isMonitorEntry(o: Outcome): boolean {
+  return o.interval > 0 && !o.latest
+}
+
+/** spec/cluster/outcomes.mu:102 */
+export function lastAction(entries: List<Outcome>): Outcome | null {
+  return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== -1)))
+}
+
+/**
+ * Whether an entry is the pending one of this operation, or the latest result of this monitor.
+ * (spec/cluster/outcomes.mu:106)
+ */
+export function tracks(o: Outcome, job: Job): boolean {
+  return o.task === job.task && o.interval === job.interval && (o.status === -1 || isMonitorEntry(o))
+}
+
+/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:110) */
+export function showsFailure(o: Outcome): boolean {
+  return !among<number>(o.status, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
+}
+
+/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:114) */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
 /**
  * The index after the last history whose name is at most `name`, by binary search.
- * (spec/cluster/outcomes.mu:90)
+ * (spec/cluster/outcomes.mu:117)
  */
 export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '93:3')
-    const middle = div(int(low + high, '94:19'), 2, '94:18')
-    if (compare(itemAt(histories, middle, '95:8').name, name2) <= 0) {
-      low = int(middle + 1, '95:48')
+    round(turn, 64, '120:3')
+    const middle = div(int(low + high, '121:19'), 2, '121:18')
+    if (compare(itemAt(histories, middle, '122:8').name, name2) <= 0) {
+      low = int(middle + 1, '122:48')
     } else {
       high = middle
     }
@@ -251,192 +321,215 @@ export function upperBoundOf(histories: List<History>, name2: string): number {
 
 /**
  * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
- * (spec/cluster/outcomes.mu:101)
+ * (spec/cluster/outcomes.mu:128)
  */
 export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
-  let at2: number = int(behind - 1, '102:12')
+  let at2: number = int(behind - 1, '129:12')
   const limit = behind
-  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '103:21').name === job.name; turn++) {
-    round(turn, limit, '103:3')
-    if (itemAt(histories, at2, '104:8').number === job.number) {
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '130:21').name === job.name; turn++) {
+    round(turn, limit, '130:3')
+    if (itemAt(histories, at2, '131:8').number === job.number) {
       return at2
     }
-    at2 = int(at2 - 1, '105:11')
+    at2 = int(at2 - 1, '132:11')
   }
   return -1
 }
 
+/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:138) */
+export function historyOf(own: Own, job: Job): History {
+  const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
+  return at2 < 0
+    ? History$({
+        name: job.name,
+        number: job.number,
+        class: job.class,
+        provider: job.provider,
+        type: job.type,
+        outcomes: List.of<Outcome>(),
+        changedSinceStart: null,
+        cleanedUp: false,
+      })
+    : itemAt(own.histories, at2, '150:10')
+}
+
+/** spec/cluster/outcomes.mu:152 */
+export function outcomesOf(own: Own, job: Job): List<Outcome> {
+  return historyOf(own, job).outcomes
+}
+
 /**
- * Replaces the entries in the job's history. Among the instances of a resource, the most recently written comes last.
- * (spec/cluster/outcomes.mu:111)
+ * Replaces the job's history. Among the instances of a resource, the most recently written comes last.
+ * (spec/cluster/outcomes.mu:155)
  */
-export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
+export function withHistory(own: Own, job: Job, now: History): Own {
   let histories: List<History> = own.histories
   const behind = upperBoundOf(histories, job.name)
   const at2 = historyIndexOf(histories, job, behind)
-  const mine = History$({
-    name: job.name,
-    number: job.number,
-    class: job.class,
-    provider: job.provider,
-    type: job.type,
-    outcomes,
-  })
-  const running = at2 >= 0 &&
-    job.task !== 'start' &&
-    mayRun(outcomes) &&
-    mayRun(itemAt(histories, at2, '124:81').outcomes)
-  const now = running ? alter(itemAt(histories, at2, '125:29'), { outcomes }) : mine
   if (at2 < 0) {
     return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
   }
-  for (const i of range(int(at2 + 1, '129:13'), int(behind - 1, '129:23'), '129:12').items) {
-    const key = int(i - 1, '129:47')
-    histories = replaceAt(histories, key, itemAt(histories, i, '129:57'), '129:37')
+  for (const i of range(int(at2 + 1, '162:13'), int(behind - 1, '162:23'), '162:12').items) {
+    const key = int(i - 1, '162:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '162:57'), '162:37')
   }
-  const key2 = int(behind - 1, '130:13')
-  histories = replaceAt(histories, key2, now, '130:3')
+  const key2 = int(behind - 1, '163:13')
+  histories = replaceAt(histories, key2, now, '163:3')
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:134 */
-export function outcomesOf(own: Own, job: Job): List<Outcome> {
-  const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
-  return at2 < 0 ? List.of<Outcome>() : itemAt(own.histories, at2, '136:33').outcomes
+/** spec/cluster/outcomes.mu:166 */
+export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
+  return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
+}
+
+/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:170) */
+export function asDefinedBy(history: History, job: Job): History {
+  return alter(history, { class: job.class, provider: job.provider, type: job.type, changedSinceStart: null })
 }
 
 /**
- * Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
- * until its resource is stopped counts as one failure. (spec/cluster/outcomes.mu:141)
+ * Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
+ * (spec/cluster/outcomes.mu:176)
+ */
+export function cancelsMonitors(job: Job): boolean {
+  return job.interval === 0 && isAction(job.task)
+}
+
+/** Records an operation as pending. Notifications are not recorded. (spec/cluster/outcomes.mu:179) */
+export function withPendingOperation(own: Own, job: Job): Own {
+  if (job.task === 'notify') {
+    return own
+  }
+  let history: History = historyOf(own, job)
+  if (among<string>(job.task, 'start', 'migrate_from') || !mayRun(history.outcomes)) {
+    history = asDefinedBy(history, job)
+  }
+  const kept = new List<Outcome>(
+    history.outcomes.items.filter(
+      o => !tracks(o, job) && !(cancelsMonitors(job) && (isMonitorEntry(o) || isActionEntry(o) && o.status === -1))
+    ),
+  )
+  return withHistory(own, job, alter(history, { outcomes: append(kept, outcome(job, -1, -1, 0, false)) }))
+}
+
+/**
+ * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
+ * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:196)
  */
 export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
-  const outcomes = outcomesOf(own, job)
-  const before2 = first(new List<Outcome>(outcomes.items.filter(o => replaces(o, job))))
-  if (before2 !== null) return before2.status === -1 || failed(job, ending)
-  return failed(job, ending) && !outcomes.items.some(o2 => o2.latest)
-}
-
-/**
- * Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
- * (spec/cluster/outcomes.mu:150)
- */
-export function withInheritedMark(own: Own, job: Job, now: Outcome): Outcome {
-  const before2 = new List<Outcome>(
-    outcomesOf(own, job).items.filter(o => replaces(o, job) && o.parameters === 'Restarting'),
-  )
-  if (job.interval > 0 ||
-    job.task === 'stop' && now.code === 0 ||
-    job.task === 'start' && now.status === -1 ||
-    !mayRun(before2)) {
-    return now
-  }
-  return withOutdatedMark(now)
-}
-
-/**
- * Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
- * recorded as a start, which leaves the same role. (spec/cluster/outcomes.mu:163)
- */
-export function withOutdatedMark(o: Outcome): Outcome {
-  return alter(o, {
-    parameters: 'Restarting',
-    task: o.task === 'demote' && o.status === 0 && o.code === 0 ? 'start' : o.task,
-  })
-}
-
-/** spec/cluster/outcomes.mu:169 */
-export function cancelsMonitors(job: Job): boolean {
-  return among<string>(job.task, 'stop', 'demote', 'migrate_to')
-}
-
-/**
- * Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
- * (spec/cluster/outcomes.mu:172)
- */
-export function withPendingOperation(own: Own, job: Job): Own {
-  return job.task === 'notify'
-    ? own
-    : job.task === 'reload-agent'
-        ? withOutcomes(own, job, append(outcomesOf(own, job), outcome(job, -1, -1, 0, false)))
-        : withOutcomes(
-            own,
-            job,
-            append(
-              new List<Outcome>(
-                outcomesOf(own, job).items.filter(o => !replaces(o, job) && (!cancelsMonitors(job) || o.status !== -1)),
-              ),
-              withInheritedMark(own, job, pendingEntry(own, job)),
-            ),
-          )
-}
-
-/**
- * The entry of a pending operation. A stop that follows a failed demotion says so, by 8 (running promoted) in place of its expected code.
- * (spec/cluster/outcomes.mu:186)
- */
-export function pendingEntry(own: Own, job: Job): Outcome {
-  const entry = outcome(job, -1, -1, 0, false)
-  return job.task === 'stop' && mayStillBePromoted(outcomesOf(own, job)) ? alter(entry, { expected: 8 }) : entry
-}
-
-/** Whether the last demotion has failed, and no stop has ended since. (spec/cluster/outcomes.mu:192) */
-export function mayStillBePromoted(outcomes: List<Outcome>): boolean {
-  return outcomes.items.some(
-    o => !o.latest &&
-      (o.status === -1
-        ? o.task === 'stop' && o.expected === 8
-        : o.task === 'demote' && (o.status !== 0 || o.code !== 0))
-  )
+  return outcomesOf(own, job).items.some(o => tracks(o, job) && (o.status !== ending.status || o.code !== ending.code))
 }
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:200)
+ * does. (spec/cluster/outcomes.mu:201)
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  if (job.task === 'notify') {
+  let history: History = historyOf(own, job)
+  const begun = first(new List<Outcome>(history.outcomes.items.filter(o => tracks(o, job))))
+  const overtaken = begun === null &&
+    cancelsMonitors(job) &&
+    history.outcomes.items.some(o2 => isActionEntry(o2) && o2.status === -1)
+  if (job.task === 'notify' || overtaken) {
     return own
   }
-  if (job.task === 'reload-agent') {
-    return withReloadResult(own, job, ending)
+  history = alter(history, { outcomes: new List<Outcome>(history.outcomes.items.filter(o3 => !tracks(o3, job))) })
+  const result = completing(begun, outcome(job, ending.status, ending.code, ending.at, false))
+  if (among<string>(job.task, 'compare', 'reload-agent')) {
+    return begun === null ? own : withHistory(own, job, withParametersSettled(history, result))
   }
-  const queued = new List<Outcome>(
-    outcomesOf(own, job).items.filter(o => replaces(o, job) && o.status === -1 && o.task !== job.task),
-  )
-  if (size(queued) !== 0) {
-    return own
-  }
-  const result = withInheritedMark(own, job, outcome(job, ending.status, ending.code, ending.at, false))
-  const now = withRoute(result, outcomesOf(own, job))
-  if (isProbe(job) && now.parameters === 'Restarting' && !mayRun(List.of<Outcome>(now))) {
+  if (isProbe(job) && provesNothing(history, result)) {
     return alter(own, {
       histories: new List<History>(own.histories.items.filter(h => h.name !== job.name || h.number !== job.number)),
     })
   }
-  const others = new List<Outcome>(outcomesOf(own, job).items.filter(o2 => !replaces(o2, job)))
-  if (!failed(job, ending)) {
-    return withOutcomes(
-      own,
-      job,
-      append(new List<Outcome>(others.items.filter(o3 => job.task !== 'stop' || o3.interval === 0 || o3.latest)), now),
-    )
+  if (failed(job, ending)) {
+    history = alter(history, {
+      outcomes: append(
+        new List<Outcome>(history.outcomes.items.filter(o4 => !o4.latest)),
+        alter(result, { latest: true }),
+      ),
+    })
+    history = alter(history, { cleanedUp: false })
   }
-  const past = new List<Outcome>(others.items.filter(o4 => !o4.latest))
-  const failure = alter(result, { latest: true })
-  const seen = withOutcomes(
-    own,
-    job,
-    job.interval === 0 ? concat(past, List.of<Outcome>(failure, now)) : append(past, failure),
+  if (cancelsMonitors(job)) {
+    history = recordAction(history, job, result)
+  } else if (job.interval > 0 && begun !== null) {
+    history = alter(history, { outcomes: append(history.outcomes, result) })
+  }
+  if (size(history.outcomes) === 0) {
+    return own
+  }
+  const now = withHistory(own, job, history)
+  return failed(job, ending)
+    ? withFailureCounted(now, job, ending, job.task === 'stop' || job.task === 'start' && fatal)
+    : now
+}
+
+/**
+ * Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
+ * (spec/cluster/outcomes.mu:238)
+ */
+export function recordAction(history: History, job: Job, result: Outcome): History {
+  let history2: History = history
+  const others = new List<Outcome>(
+    history2.outcomes.items.filter(o => !isActionEntry(o) && (o.status === -1 || !isMonitorEntry(o))),
   )
-  return withFailureCounted(seen, job, ending, job.task === 'stop' || job.task === 'start' && fatal)
+  history2 = alter(history2, { outcomes: append(others, alter(result, { parameters: 'Same' })) })
+  history2 = alter(history2, { cleanedUp: false })
+  if (!mayRun(history2.outcomes)) {
+    history2 = asDefinedBy(history2, job)
+  }
+  return history2
+}
+
+/**
+ * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
+ * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
+ * (spec/cluster/outcomes.mu:247)
+ */
+export function completing(begun: Outcome | null, result: Outcome): Outcome {
+  if (begun === null) return result
+  return alter(result, {
+    parameters: begun.parameters,
+    source: begun.source,
+    target: begun.target,
+    changed: begun.target === null ? result.changed : null,
+  })
+}
+
+/**
+ * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
+ * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:260)
+ */
+export function provesNothing(history: History, result: Outcome): boolean {
+  return history.changedSinceStart !== null &&
+    (!mayRun(List.of<Outcome>(result)) || history.cleanedUp && result.status === 0 && among<number>(result.code, 2, 6))
+}
+
+/**
+ * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
+ * (spec/cluster/outcomes.mu:265)
+ */
+export function withParametersSettled(history: History, result: Outcome): History {
+  let history2: History = history
+  if (result.parameters !== 'Same' || history2.changedSinceStart === null) {
+    return history2
+  }
+  const change: Change = (result.task === 'compare' && includes(indices(comparisons), result.code)
+    ? itemAt(comparisons, result.code, '268:78')
+    : showsFailure(result) ? 'Restarting' : 'Same') as Change
+  history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
+  return history2
 }
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:228)
+ * (spec/cluster/outcomes.mu:275)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '229:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '276:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -453,62 +546,51 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:243 */
+/** spec/cluster/outcomes.mu:290 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/**
- * Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
- * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:248)
- */
-export function withReloadResult(own: Own, job: Job, ending: Ending): Own {
-  const all = outcomesOf(own, job)
-  const current = !failed(job, ending) && all.items.some(o => o.task === job.task && o.parameters === 'Same')
-  return withOutcomes(
-    own,
-    job,
-    new List<Outcome>(
-      all.items.filter(o2 => o2.task !== job.task).map(
-        o2 => current && o2.interval === 0 && !o2.latest ? alter(o2, { parameters: 'Same' }) : o2
-      ),
-    ),
-  )
-}
-
-/**
- * Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
- * halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:264)
- */
-export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
-  const pending = first(
-    new List<Outcome>(outcomes.items.filter(o => o.status === -1 && o.task === now.task && o.target !== null)),
-  )
-  if (pending !== null) return alter(now, { source: pending.source, target: pending.target, changed: null })
-  return now
-}
-
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:275) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:294) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
-    histories: new List<History>(
-      own.histories.items.map(
-        h => h.name === name2 ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.filter(o => !o.latest)) }) : h
+    histories: new List<History>(own.histories.items.map(h => h.name === name2 ? withoutFailures(h) : h)),
+  })
+}
+
+/**
+ * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
+ * (spec/cluster/outcomes.mu:300)
+ */
+export function withoutFailures(h: History): History {
+  return alter(h, {
+    outcomes: new List<Outcome>(
+      h.outcomes.items.filter(o => !o.latest).map(
+        o => isMonitorEntry(o) && showsFailure(o) ? alter(o, { status: 1, code: -1, changed: null }) : o
       ),
     ),
   })
 }
 
-/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:285) */
+/**
+ * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
+ * (spec/cluster/outcomes.mu:310)
+ */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
       own.histories.items.map(
-        h => has(names, h.name)
-          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => withOutdatedMark(o))) })
-          : h
+        h => !has(names, h.name)
+          ? h
+          : alter(h, {
+              changedSinceStart: mayRun(h.outcomes) ? 'Unrecorded' : null,
+              outcomes: new List<Outcome>(
+                h.outcomes.items.map(
+                  o => isActionEntry(o) && o.status !== -1 ? o : alter(o, { parameters: 'Restarting' })
+                ),
+              ),
+            })
       ),
     ),
   })
@@ -516,7 +598,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:294)
+ * (spec/cluster/outcomes.mu:326)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -525,74 +607,22 @@ export function withoutHistory(own: Own, name2: string): Own {
   })
 }
 
-/**
- * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
- * (spec/cluster/outcomes.mu:301)
- */
-export function afterCleanup(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
-  return withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
-}
-
-/**
- * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
- * since no probe would find them, and those that are running and `pinned`, which means under a ticket's `loss-policy=fence`.
- * (spec/cluster/outcomes.mu:305)
- */
-export function keptByCleanup(
-  own: Own,
-  names: SortedSet<string>,
-  pinned: SortedSet<string>,
-  cib: Cib,
-): SortedSet<Instance> {
-  return setOf<Instance>(
-    own.histories.items.filter(
-      h => has(names, h.name) && (isObsolete(h, cib) || has(pinned, h.name) && runs(h.outcomes))
-    ).map(h => Instance$({ name: h.name, number: h.number })),
+/** spec/cluster/outcomes.mu:332 */
+export function hasConfiguredAgent(h: History, cib: Cib): boolean {
+  return cib.resources.items.some(
+    r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
   )
-}
-
-/**
- * Deletes the fail counts of these resources, and their histories except for the `kept` instances.
- * (spec/cluster/outcomes.mu:312)
- */
-export function withHistoriesErased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
-  return alter(own, {
-    failures: new List<Failures>(own.failures.items.filter(f => !has(names, f.name))),
-    histories: new List<History>(
-      own.histories.items.filter(
-        h => !has(names, h.name) || has(kept, Instance$({ name: h.name, number: h.number }))
-      ).map(h => has(names, h.name) ? stopAgain(h) : h),
-    ),
-  })
-}
-
-/**
- * Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
- * (spec/cluster/outcomes.mu:322)
- */
-export function stopAgain(h: History): History {
-  return alter(h, {
-    outcomes: new List<Outcome>(
-      h.outcomes.items.filter(o => !o.latest).map(
-        o => o.task === 'stop' ? alter(o, { task: 'start', status: 0, code: 0 }) : o
-      ),
-    ),
-  })
 }
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:331)
+ * (spec/cluster/outcomes.mu:336)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
-  const configured = cib.resources.items.some(
-    r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
-  )
-  return mayRun(h.outcomes) &&
-    h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
+  return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
 }
 
-/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:341) */
+/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:340) */
 export function withoutMonitor(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -601,7 +631,7 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:345) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:344) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -616,25 +646,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:356)
+ * (spec/cluster/outcomes.mu:355)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/**
- * Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
- * (spec/cluster/outcomes.mu:367)
- */
-export function runs(outcomes: List<Outcome>): boolean {
-  const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
-  if (o === null) return false
-  return o.status !== 0
-    ? o.task !== 'monitor' && o.task !== 'start'
-    : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
-}
-
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:378) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:368) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -642,12 +660,66 @@ export function busy(node: NodeEntry): boolean {
 }
 
 /**
- * Whether the resource is running, or a failed or pending operation may have left it running.
- * (spec/cluster/outcomes.mu:384)
+ * Whether a recurring monitor has found the resource running, as after a start by hand.
+ * (spec/cluster/outcomes.mu:374)
  */
-export function mayRun(outcomes: List<Outcome>): boolean {
-  const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
-  if (o === null) return size(outcomes) !== 0
-  return o.status !== 7 &&
-    !(o.status === 0 && (o.task === 'stop' && o.code === 0 || o.task === 'monitor' && among<number>(o.code, 5, 7)))
+export function isSeenRunning(entries: List<Outcome>): boolean {
+  return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
+}
+
+/**
+ * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
+ * (spec/cluster/outcomes.mu:378)
+ */
+export function runs(entries: List<Outcome>): boolean {
+  return isSeenRunning(entries) ||
+    given(
+      last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && (o.status !== -1 || o.task !== 'monitor')))),
+      it =>
+        it === null
+          ? false
+          : it.status !== 0
+              ? it.task !== 'monitor' && it.task !== 'start'
+              : it.task === 'monitor' ? it.code === 0 || it.code === 8 : it.task !== 'stop' || it.code !== 0,
+    )
+}
+
+/**
+ * Whether the resource is running, or a failed or pending action may have left it running.
+ * (spec/cluster/outcomes.mu:389)
+ */
+export function mayRun(entries: List<Outcome>): boolean {
+  return isSeenRunning(entries) ||
+    given(
+      last(new List<Outcome>(entries.items.filter(o => isActionEntry(o)))),
+      it =>
+        it === null
+          ? size(entries) !== 0
+          : it.status !== 7 &&
+              !(it.status === 0 &&
+                (it.task === 'stop' && it.code === 0 || it.task === 'monitor' && among<number>(it.code, 5, 7))),
+    )
+}
+
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:399) */
+export function mayStillBePromoted(entries: List<Outcome>): boolean {
+  const o = lastAction(entries)
+  if (o !== null) return o.task === 'demote' && showsFailure(o)
+  return false
+}
+
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:405) */
+export function jobFor(h: History, task: string, timeout: number): Job {
+  return Job$({
+    name: h.name,
+    number: h.number,
+    class: h.class,
+    provider: h.provider,
+    type: h.type,
+    task,
+    interval: 0,
+    timeout,
+    expected: task === 'monitor' ? 7 : 0,
+    notifies: null,
+  })
 }

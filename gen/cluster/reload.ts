@@ -1,58 +1,31 @@
 // Written by `npm run gen` from spec/cluster/reload.mu. Do not edit.
 
-import { alter, emptySet, has, size } from '../../src/core/ops.ts'
-import { List, type SortedSet, maker, setOf } from '../../src/core/value.ts'
-import { type Instance, nodeHistoryOf, runs } from '../cluster/outcomes.ts'
-import { withNodeHistory } from '../cluster/peers.ts'
-import type { History, NodeEntry, Outcome } from '../policy/cib.ts'
+import { emptySet, size, subset } from '../../src/core/ops.ts'
+import { List, type SortedSet } from '../../src/core/value.ts'
+import { type Job, type Own, jobFor } from '../cluster/outcomes.ts'
+import type { Change } from '../policy/cib.ts'
 
 /**
- * Reloads. A change of parameters restarts a resource, unless its agent can reload every changed parameter. Only the node that runs
- * the resource knows the agent and the old parameters, so the controller waits for that node's comparison before it runs the
- * scheduler.
+ * Changed parameters. A change restarts a resource, unless its agent can reload every changed parameter, or the resource already runs
+ * with the new parameters, as after a change that was taken back.
+ *
+ * Only the node that runs the resource has the parameters of its start. Before the next transition, the controller therefore runs the
+ * operation `compare` there, and records its result in the history. `ChangeInFlight` (cluster/models/configuration-changes) checks that
+ * a change takes effect, and `ChangedBack` (cluster/models/ordinary-day) that it causes no needless restart.
  */
-
-const Instance$ = maker<Instance>('name', 'number')
-
-/** spec/cluster/reload.mu:9 */
-export function instanceOf(h: History): Instance {
-  return Instance$({ name: h.name, number: h.number })
-}
-
-/** Whether an OCF resource is running with other parameters than the CIB has. (spec/cluster/reload.mu:12) */
-export function isOutdated(h: History): boolean {
-  return h.class === 'ocf' &&
-    h.outcomes.items.some(o => o.parameters === 'Restarting' && o.interval === 0 && !o.latest) &&
-    runs(h.outcomes)
-}
-
-/** spec/cluster/reload.mu:17 */
-export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
-  return setOf<Instance>(nodeHistoryOf(node).histories.items.filter(h => isOutdated(h)).map(h => instanceOf(h)))
-}
 
 /**
- * Marks these instances so that the scheduler reloads them instead of restarting them.
- * (spec/cluster/reload.mu:21)
+ * The result of a comparison. `differing` names the parameters whose values differ, and `reloadable` those that the agent can reload.
+ * `ofStart`: the start operation sets one of them itself, so a reload would not apply it.
+ * (spec/cluster/reload.mu:13)
  */
-export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): NodeEntry {
-  if (size(reloadable) === 0) {
-    return node
-  }
-  const own = nodeHistoryOf(node)
-  return withNodeHistory(
-    node,
-    alter(own, {
-      histories: new List<History>(own.histories.items.map(h => has(reloadable, instanceOf(h)) ? reloading(h) : h)),
-    }),
+export function parameterChange(differing: SortedSet<string>, ofStart: boolean, reloadable: SortedSet<string>): Change {
+  return size(differing) === 0 ? 'Same' : subset(differing, reloadable) && !ofStart ? 'Reloadable' : 'Restarting'
+}
+
+/** The comparisons that are due on a node. (spec/cluster/reload.mu:17) */
+export function comparisonsDue(own: Own): List<Job> {
+  return new List<Job>(
+    own.histories.items.filter(h => h.changedSinceStart === 'Unrecorded').map(h => jobFor(h, 'compare', 0)),
   )
-}
-
-/** spec/cluster/reload.mu:30 */
-export function reloading(h: History): History {
-  return alter(h, {
-    outcomes: new List<Outcome>(
-      h.outcomes.items.map(o => o.parameters === 'Restarting' ? alter(o, { parameters: 'Reloadable' }) : o),
-    ),
-  })
 }

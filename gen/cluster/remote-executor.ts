@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { emptyMap, emptySet, get, intersect, keysOf, pairs, size, union, without } from '../../src/core/ops.ts'
+import { emptyMap, emptySet, get, keysOf, pairs, size } from '../../src/core/ops.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { afterCleanup } from '../cluster/cleanup.ts'
 import { type Noticed, NoticedShape } from '../cluster/executor.ts'
 import {
   type CancelRecurring,
@@ -44,7 +45,6 @@ import {
   mustRecord,
   withAgentResult,
   withFailuresCleared,
-  withHistoriesErased,
   withOutdatedParameters,
   withPendingOperation,
   withTransientValue,
@@ -141,8 +141,6 @@ export interface RemoteExecutorState {
   readonly phase: RemoteExecutorPhase
   /** For each resource, the revision at which its parameters last changed, as of the last `RequestState`. */
   readonly definitions: SortedMap<string, Revision>
-  /** Resources whose parameters have changed since their last start here. */
-  readonly redefined: SortedSet<string>
   /** The current parent. */
   readonly master: NodeId | null
   /** The latest session with that parent. */
@@ -171,7 +169,6 @@ function fresh(): RemoteExecutorState {
   return {
     phase: 'Working',
     definitions: emptyMap<string, Revision>(),
-    redefined: emptySet<string>(),
     master: null,
     tenure: null,
     holds: false,
@@ -187,7 +184,6 @@ function copy(state: RemoteExecutorState): Open<RemoteExecutorState> {
   return {
     phase: state.phase,
     definitions: state.definitions,
-    redefined: state.redefined,
     master: state.master,
     tenure: state.tenure,
     holds: state.holds,
@@ -229,30 +225,25 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-executor.mu:64 */
+/** spec/cluster/remote-executor.mu:62 */
 function onStart(x: RemoteExecutorWork): void {
   x.emit(RemoteStarted$({ kind: 'RemoteStarted' }))
 }
 
 /**
  * Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
- * their current parameters. (spec/cluster/remote-executor.mu:67)
+ * their current parameters. Those that are found have their parameters compared.
+ * (spec/cluster/remote-executor.mu:65)
  */
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
   for (const job of keysOf(probes).items) {
-    state.own = x.wrote(
-      4,
-      withOutdatedParameters(
-        withPendingOperation(state.own, job),
-        intersect(setOf<string>([job.name]), state.redefined),
-      ),
-    )
+    state.own = x.wrote(4, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
     x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
   }
 }
 
-/** spec/cluster/remote-executor.mu:74 */
+/** spec/cluster/remote-executor.mu:72 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
   state.master = x.wrote(5, parent)
@@ -260,14 +251,14 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(7, false)
 }
 
-/** spec/cluster/remote-executor.mu:81 */
+/** spec/cluster/remote-executor.mu:79 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(8, null)
   state.holds = x.wrote(9, false)
 }
 
-/** spec/cluster/remote-executor.mu:86 */
+/** spec/cluster/remote-executor.mu:84 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
@@ -279,22 +270,18 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   )
   state.own = x.wrote(14, withOutdatedParameters(state.own, changed))
   state.definitions = x.wrote(15, defined)
-  state.redefined = x.wrote(16, intersect(union(state.redefined, changed), keysOf(defined)))
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:104 */
+/** spec/cluster/remote-executor.mu:101 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
   // the command is not from the current session
-  if (!x.asked(17, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(17)
+  if (!x.asked(16, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(16)
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
-    state.fatal = x.wrote(18, now)
-    state.own = x.wrote(19, withPendingOperation(state.own, job))
-    if (x.asked(20, job.task === 'start')) {
-      state.redefined = x.wrote(21, without(state.redefined, setOf<string>([job.name])))
-    }
+    state.fatal = x.wrote(17, now)
+    state.own = x.wrote(18, withPendingOperation(state.own, job))
     x.emit(Supplied$({ kind: 'Supplied', job, call }))
     if (notice !== null) {
       x.emit(Noticed$({ kind: 'Noticed', job, notice }))
@@ -304,62 +291,62 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
     x.emit(Execute$({ kind: 'Execute', job, action }))
   } else if (directive.kind === 'CancelJob') {
     const { job: job2 } = directive
-    state.own = x.wrote(22, withoutMonitor(state.own, job2))
+    state.own = x.wrote(19, withoutMonitor(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (directive.kind === 'ForgiveFailures') {
     const { name: name2 } = directive
-    state.own = x.wrote(23, withFailuresCleared(state.own, name2))
+    state.own = x.wrote(20, withFailuresCleared(state.own, name2))
   } else if (directive.kind === 'ForgetHistory') {
     const { name: name3 } = directive
-    state.own = x.wrote(24, withoutHistory(state.own, name3))
-  } else if (directive.kind === 'EraseHistories') {
-    const { names, kept } = directive
-    state.own = x.wrote(25, withHistoriesErased(state.own, names, kept))
+    state.own = x.wrote(21, withoutHistory(state.own, name3))
+  } else if (directive.kind === 'ApplyCleanup') {
+    const { cleanup, names } = directive
+    state.own = x.wrote(22, afterCleanup(state.own, cleanup, names))
   } else if (directive.kind === 'MarkUnfenced') {
-    state.own = x.wrote(26, withUnfencedMark(state.own))
+    state.own = x.wrote(23, withUnfencedMark(state.own))
   } else {
-    if (x.asked(27, !state.resigning)) {
+    if (x.asked(24, !state.resigning)) {
       x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     }
     leave(x)
   }
 }
 
-/** spec/cluster/remote-executor.mu:135 */
+/** spec/cluster/remote-executor.mu:131 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(28, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(28)
-  state.own = x.wrote(29, withAgentResult(state.own, job, ending, state.fatal))
+  if (!x.asked(25, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(25)
+  state.own = x.wrote(26, withAgentResult(state.own, job, ending, state.fatal))
   sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:143 */
+/** spec/cluster/remote-executor.mu:139 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
-  state.resigning = x.wrote(30, true)
-  state.own = x.wrote(31, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  state.resigning = x.wrote(27, true)
+  state.own = x.wrote(28, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   sendReport(x, ShutdownWanted$({ kind: 'ShutdownWanted' }))
   x.arm(parting, config.parting)
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:150 */
+/** spec/cluster/remote-executor.mu:146 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
-  if (x.asked(32, state.holds || size(activeIn(state.own)) !== 0)) {
+  if (x.asked(29, state.holds || size(activeIn(state.own)) !== 0)) {
     x.arm(parting, config.parting)
   } else {
     escalate(x)
   }
 }
 
-/** spec/cluster/remote-executor.mu:153 */
+/** spec/cluster/remote-executor.mu:149 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:99) */
+/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:96) */
 function sendReport(x: RemoteExecutorWork, report: Account): void {
   const { self, state } = x
   if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
@@ -370,13 +357,13 @@ function sendReport(x: RemoteExecutorWork, report: Account): void {
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:157) */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:153) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:161 */
+/** spec/cluster/remote-executor.mu:157 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -399,45 +386,41 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 100, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 1 */ { kind: 'when', file, line: 100, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 163, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 4 */ { kind: 'assign', file, line: 69, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name } & redefined)', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 75, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
-  /* 6 */ { kind: 'assign', file, line: 78, column: 5, text: 'session := None', field: 'tenure' },
-  /* 7 */ { kind: 'assign', file, line: 79, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 8 */ { kind: 'assign', file, line: 82, column: 5, text: 'currentParent := None', field: 'master' },
-  /* 9 */ { kind: 'assign', file, line: 83, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 10 */ { kind: 'when', file, line: 87, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 11 */ { kind: 'when', file, line: 88, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
-  /* 12 */ { kind: 'assign', file, line: 89, column: 5, text: 'session := Some(next)', field: 'tenure' },
-  /* 13 */ { kind: 'assign', file, line: 90, column: 5, text: 'sessionValid := true', field: 'holds' },
-  /* 14 */ { kind: 'assign', file, line: 92, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 15 */ { kind: 'assign', file, line: 93, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 16 */ { kind: 'assign', file, line: 94, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
-  /* 17 */ { kind: 'when', file, line: 105, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
-  /* 18 */ { kind: 'assign', file, line: 109, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 19 */ { kind: 'assign', file, line: 110, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 20 */ { kind: 'if', file, line: 111, column: 12, text: 'job.task == "start"' },
-  /* 21 */ { kind: 'assign', file, line: 111, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
-  /* 22 */ { kind: 'assign', file, line: 120, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 123, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 124, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 25 */ { kind: 'assign', file, line: 125, column: 38, text: 'own := withHistoriesErased(own, names, kept)', field: 'own' },
-  /* 26 */ { kind: 'assign', file, line: 126, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 27 */ { kind: 'if', file, line: 128, column: 12, text: 'not shuttingDown' },
-  /* 28 */ { kind: 'when', file, line: 136, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 29 */ { kind: 'assign', file, line: 137, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
-  /* 30 */ { kind: 'assign', file, line: 144, column: 5, text: 'shuttingDown := true', field: 'resigning' },
-  /* 31 */ { kind: 'assign', file, line: 145, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 32 */ { kind: 'if', file, line: 151, column: 8, text: 'sessionValid or activeIn(own) != []' },
+  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 1 */ { kind: 'when', file, line: 97, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 2 */ { kind: 'assign', file, line: 158, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 159, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 4 */ { kind: 'assign', file, line: 67, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 73, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
+  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'session := None', field: 'tenure' },
+  /* 7 */ { kind: 'assign', file, line: 77, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 8 */ { kind: 'assign', file, line: 80, column: 5, text: 'currentParent := None', field: 'master' },
+  /* 9 */ { kind: 'assign', file, line: 81, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 10 */ { kind: 'when', file, line: 85, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 11 */ { kind: 'when', file, line: 86, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
+  /* 12 */ { kind: 'assign', file, line: 87, column: 5, text: 'session := Some(next)', field: 'tenure' },
+  /* 13 */ { kind: 'assign', file, line: 88, column: 5, text: 'sessionValid := true', field: 'holds' },
+  /* 14 */ { kind: 'assign', file, line: 90, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 15 */ { kind: 'assign', file, line: 91, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 16 */ { kind: 'when', file, line: 102, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
+  /* 17 */ { kind: 'assign', file, line: 106, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 18 */ { kind: 'assign', file, line: 107, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 19 */ { kind: 'assign', file, line: 116, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 20 */ { kind: 'assign', file, line: 119, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 21 */ { kind: 'assign', file, line: 120, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 22 */ { kind: 'assign', file, line: 121, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 122, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 24 */ { kind: 'if', file, line: 124, column: 12, text: 'not shuttingDown' },
+  /* 25 */ { kind: 'when', file, line: 132, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 26 */ { kind: 'assign', file, line: 133, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
+  /* 27 */ { kind: 'assign', file, line: 140, column: 5, text: 'shuttingDown := true', field: 'resigning' },
+  /* 28 */ { kind: 'assign', file, line: 141, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 29 */ { kind: 'if', file, line: 147, column: 8, text: 'sessionValid or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   state: [
     { name: 'definitions', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape }, durable: true },
-    { name: 'redefined', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
     { name: 'master', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'tenure', shape: { kind: 'option', of: TenureShape }, durable: false },
     { name: 'holds', shape: { kind: 'bool' }, durable: false },
@@ -459,7 +442,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: '8202a2bd0bff7feffa1edcbe908d118fa06f3ad17b57965a0116f05708207ae9',
+  hash: 'cca02eb29ce64ead6e100de646d192929de5081065f020841bb3ca4f47c9caf2',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

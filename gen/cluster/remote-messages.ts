@@ -2,16 +2,8 @@
 
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import type { Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
-import {
-  type Ending,
-  EndingShape,
-  type Instance,
-  InstanceShape,
-  type Job,
-  JobShape,
-  type Own,
-  OwnShape,
-} from '../cluster/outcomes.ts'
+import { type CleanupRequest, CleanupRequestShape } from '../cluster/cleanup.ts'
+import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape } from '../cluster/recovery.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
@@ -22,23 +14,23 @@ import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
  * Identifies a session with a satellite, over one connection and on one ring. Serial numbers are assigned in the ring's total order,
- * so a later session has a higher one. (spec/cluster/remote-messages.mu:10)
+ * so a later session has a higher one. (spec/cluster/remote-messages.mu:11)
  */
 export type Tenure = Rec & { readonly ring: Ring; readonly serial: number }
 
-/** A command from the controller to a satellite. (spec/cluster/remote-messages.mu:13) */
+/** A command from the controller to a satellite. (spec/cluster/remote-messages.mu:14) */
 export type Directive =
   | Rec & { readonly kind: 'BeginJob'; readonly job: Job; readonly action: number; readonly fatal: boolean }
   | Rec & { readonly kind: 'CancelJob'; readonly job: Job }
   | Rec & { readonly kind: 'ForgiveFailures'; readonly name: string }
   | Rec & { readonly kind: 'ForgetHistory'; readonly name: string }
-  | Rec & { readonly kind: 'EraseHistories'; readonly names: SortedSet<string>; readonly kept: SortedSet<Instance> }
+  | Rec & { readonly kind: 'ApplyCleanup'; readonly cleanup: CleanupRequest; readonly names: SortedSet<string> | null }
   | Rec & { readonly kind: 'MarkUnfenced' }
   | Rec & { readonly kind: 'Dismiss' }
 
 /**
  * A report from a satellite. The first of each session is `WholeState`; results and a shutdown request may follow.
- * (spec/cluster/remote-messages.mu:30)
+ * (spec/cluster/remote-messages.mu:31)
  */
 export type Account =
   | Rec & { readonly kind: 'WholeState'; readonly own: Own }
@@ -47,7 +39,7 @@ export type Account =
 
 /**
  * To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
- * changed. (spec/cluster/remote-messages.mu:37)
+ * changed. (spec/cluster/remote-messages.mu:38)
  */
 export type Enquire = Rec & {
   readonly kind: 'Enquire'
@@ -57,7 +49,7 @@ export type Enquire = Rec & {
 
 /**
  * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, which the runtime
- * encrypts so that traces reveal no secrets. (spec/cluster/remote-messages.mu:40)
+ * encrypts so that traces reveal no secrets. (spec/cluster/remote-messages.mu:41)
  */
 export type Direct = Rec & {
   readonly kind: 'Direct'
@@ -67,7 +59,7 @@ export type Direct = Rec & {
   readonly call: string
 }
 
-/** To the parent: a report. (spec/cluster/remote-messages.mu:47) */
+/** To the parent: a report. (spec/cluster/remote-messages.mu:48) */
 export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; readonly account: Account }
 
 export const TenureShape: RecordShape = {
@@ -93,10 +85,10 @@ export const DirectiveShape: EnumShape = {
     { name: 'ForgiveFailures', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     { name: 'ForgetHistory', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     {
-      name: 'EraseHistories',
+      name: 'ApplyCleanup',
       fields: [
-        { name: 'names', shape: { kind: 'set', of: { kind: 'text' } } },
-        { name: 'kept', shape: { kind: 'set', of: InstanceShape } },
+        { name: 'cleanup', shape: CleanupRequestShape },
+        { name: 'names', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
       ],
     },
     { name: 'MarkUnfenced', fields: [] },

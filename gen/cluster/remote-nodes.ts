@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '777663a7065d8eb2112a06610eb4d51f0f808f101dd5cddfbffec935b7d3f5c5',
+  hash: '9cfd1a2464d39b98bff5e1c05617a614190216288ed7a50f454505f8bd5fbf16',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

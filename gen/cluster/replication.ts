@@ -86,6 +86,7 @@ import {
 } from '../cluster/properties.ts'
 import { type Revision, RevisionShape, descends, extended, older } from '../cluster/revisions.ts'
 import { type Seating, withNodesChanged } from '../cluster/roster.ts'
+import { protocolVersion } from '../cluster/versions.ts'
 import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
@@ -127,25 +128,25 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:35)
+ * them. (spec/cluster/replication.mu:36)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:39) */
+/** From the store, at startup. (spec/cluster/replication.mu:40) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:41) */
+/** To the store. (spec/cluster/replication.mu:42) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:43)
+ * (spec/cluster/replication.mu:44)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:46)
+ * (spec/cluster/replication.mu:47)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -157,7 +158,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * (spec/cluster/replication.mu:68)
+ * (spec/cluster/replication.mu:69)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -168,8 +169,8 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:77) */
-export type Offer = Rec & { readonly revision: Revision; readonly served: boolean }
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:78) */
+export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
   kind: 'record',
@@ -227,7 +228,11 @@ export const OfferShape: RecordShape = {
   kind: 'record',
   name: 'Offer',
   tag: false,
-  fields: [{ name: 'revision', shape: RevisionShape }, { name: 'served', shape: { kind: 'bool' } }],
+  fields: [
+    { name: 'revision', shape: RevisionShape },
+    { name: 'served', shape: { kind: 'bool' } },
+    { name: 'protocol', shape: { kind: 'int' } },
+  ],
 }
 
 const Known$ = maker<Rule>('kind', 'holds')
@@ -241,8 +246,8 @@ const Revision$ = maker<Revision>('ring', 'epoch')
 const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
 const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const Announce$ = maker<Announce>('kind', 'word')
-const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served')
-const Offer$ = maker<Offer>('revision', 'served')
+const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served', 'protocol')
+const Offer$ = maker<Offer>('revision', 'served', 'protocol')
 const Hands$ = maker<CibWord>('kind', 'ring', 'configuration')
 const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
@@ -267,28 +272,28 @@ export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:49)
+ * (spec/cluster/replication.mu:50)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:50 */
+/** spec/cluster/replication.mu:51 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:80) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:81) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '83:13')
+    const h = valueAt(cluster.hosts, n, '84:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '84:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '85:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -296,10 +301,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '85:84').permanent,
+              itemAt(cluster.cib.nodes, h, '86:84').permanent,
             ),
           }),
-          '84:5',
+          '85:5',
         ),
       }),
     })
@@ -307,16 +312,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:91) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:92) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '95:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '96:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:99) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:100) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -324,7 +329,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:107) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:108) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -338,13 +343,13 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:114)
+ * (spec/cluster/replication.mu:115)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
 }
 
-/** spec/cluster/replication.mu:117 */
+/** spec/cluster/replication.mu:118 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -386,13 +391,13 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:57 */
+/** spec/cluster/replication.mu:58 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
 }
 
-/** spec/cluster/replication.mu:58 */
+/** spec/cluster/replication.mu:59 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(0, now)
@@ -405,7 +410,7 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -419,13 +424,13 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:53)
+ * (spec/cluster/replication.mu:54)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '3b4eb218477a3f021a10943f7d5bfdcde3b6e95dcff934d91caf1155688eb802',
+  hash: 'fd93718401d472ed0a02f4a84eb8262b108c2a2151e331cf2b66b896e1d6d3f5',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -450,6 +455,8 @@ export interface ReplicatorConfig {
    * ring id, so that two different configurations have the same revision.
    */
   readonly comparesDigests: boolean
+  /** The newest version of the controllers' protocol that this node has. */
+  readonly protocol: number
 }
 
 export interface ReplicatorState {
@@ -464,6 +471,8 @@ export interface ReplicatorState {
   readonly replicas: SortedSet<NodeId>
   /** The revisions that members have offered on this ring, until all have arrived. */
   readonly offers: SortedMap<NodeId, Offer>
+  /** The version that this ring uses: the newest that all its members have. */
+  readonly protocol: number
   /** The digests of their CIB texts. */
   readonly digests: SortedMap<NodeId, string>
   /** This node has been in a quorate ring since it started. */
@@ -482,7 +491,7 @@ type ReplicatorReading = Reading<ReplicatorConfig, ReplicatorState>
 type ReplicatorWork = Work<ReplicatorConfig, ReplicatorState>
 
 /** The state before `start`. */
-function freshOfReplicator({ self }: ReplicatorGiven): ReplicatorState {
+function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
   return {
     phase: 'Syncing',
     loaded: List.of<Configuration>(),
@@ -490,6 +499,7 @@ function freshOfReplicator({ self }: ReplicatorGiven): ReplicatorState {
     synced: Ring$({ rep: self, seq: 0 }),
     replicas: emptySet<NodeId>(),
     offers: emptyMap<NodeId, Offer>(),
+    protocol: config.protocol,
     digests: emptyMap<NodeId, string>(),
     served: false,
     pending: emptyMap<number, Pending>(),
@@ -508,6 +518,7 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     synced: state.synced,
     replicas: state.replicas,
     offers: state.offers,
+    protocol: state.protocol,
     digests: state.digests,
     served: state.served,
     pending: state.pending,
@@ -550,7 +561,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:155 */
+/** spec/cluster/replication.mu:160 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(34, stored !== null)) return x.refuse(34) // no CIB is stored, so the initial one applies
@@ -561,7 +572,7 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/replication.mu:161 */
+/** spec/cluster/replication.mu:166 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
   if (!x.asked(37, size(state.loaded) === 0)) return x.refuse(37) // a stored CIB was loaded
@@ -580,12 +591,12 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:183 */
+/** spec/cluster/replication.mu:188 */
 function onTransitional(x: ReplicatorWork): void {
   x.become(39, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:184 */
+/** spec/cluster/replication.mu:189 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
   x.become(40, 'Syncing')
@@ -606,7 +617,7 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:199 */
+/** spec/cluster/replication.mu:204 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
   if (!x.asked(48, same(ring, state.synced))) return x.refuse(48) // the input is from an earlier ring
@@ -618,11 +629,11 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }
   x.emit(Announce$({
     kind: 'Announce',
-    word: Offers$({ kind: 'Offers', ring, revision: revision(x), served: state.served }),
+    word: Offers$({ kind: 'Offers', ring, revision: revision(x), served: state.served, protocol: config.protocol }),
   }))
 }
 
-/** spec/cluster/replication.mu:207 */
+/** spec/cluster/replication.mu:212 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -634,45 +645,49 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
       }
     }
     if (msg.kind === 'Offers') {
-      const { ring: ring2, revision: theirs, served: running } = msg
+      const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
       if (x.asked(52, same(ring2, state.synced))) {
-        state.offers = x.wrote(53, put(state.offers, from2, Offer$({ revision: theirs, served: running })))
+        state.offers = x.wrote(
+          53,
+          put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
+        )
         // some members have not offered their revision yet
         if (!x.asked(54, subset(state.replicas, keysOf(state.offers)))) return x.refuse(54)
-        if (x.asked(55, allHaveIt(x))) {
+        state.protocol = x.wrote(55, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '218:21'))
+        if (x.asked(56, allHaveIt(x))) {
           adopt(x, configuration(x))
-        } else if (x.asked(56, self === newest(x))) {
+        } else if (x.asked(57, self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(57, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(58, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring3, configuration: given2 } = msg
-      if (x.asked(58, same(ring3, state.synced))) {
+      if (x.asked(59, same(ring3, state.synced))) {
         adopt(x, given2)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(59, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(60, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(60, state.phase === 'Accepting')) {
+      if (x.asked(61, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(61, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(62, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
@@ -686,55 +701,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:264)
+ * (spec/cluster/replication.mu:270)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(62, state.phase === 'Syncing')) {
+  if (x.asked(63, state.phase === 'Syncing')) {
     for (const [id, p] of pairs(state.pending)) {
       x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order: p.order, base: p.base }) }))
     }
   }
-  x.become(63, 'Accepting')
-  state.writable = x.wrote(64, quorate)
-  if (!x.asked(65, quorate)) return x.refuse(65) // nothing changes without quorum
-  state.served = x.wrote(66, true)
-  if (x.asked(67, revision(x).ring.seq === 0)) {
+  x.become(64, 'Accepting')
+  state.writable = x.wrote(65, quorate)
+  if (!x.asked(66, quorate)) return x.refuse(66) // nothing changes without quorum
+  state.served = x.wrote(67, true)
+  if (x.asked(68, revision(x).ring.seq === 0)) {
     store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
   }
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:283 */
+/** spec/cluster/replication.mu:289 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(68, !has(keysOf(state.pending), id))) return x.refuse(68) // the request is already pending
-  if (x.asked(69, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (!x.asked(69, !has(keysOf(state.pending), id))) return x.refuse(69) // the request is already pending
+  if (x.asked(70, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    70,
+    71,
     put(
       state.pending,
       id,
       Pending$({ order, base: revision(x).epoch, waiting: null, revision: null, repeated: false, refused: false }),
     ),
   )
-  if (x.asked(71, state.phase === 'Accepting')) {
+  if (x.asked(72, state.phase === 'Accepting')) {
     x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order, base: revision(x).epoch }) }))
-  } else if (x.asked(72, isPerishable(order))) {
+  } else if (x.asked(73, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:297 */
+/** spec/cluster/replication.mu:303 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(73, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(74, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:423) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:429) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = withNodesChanged(
@@ -746,7 +761,7 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:176) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:181) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(0, List.of<Configuration>(now))
@@ -756,7 +771,7 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:247)
+ * (spec/cluster/replication.mu:253)
  */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -770,7 +785,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '253:45'),
+      new: itemAt(given2.lineage, 0, '259:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -783,7 +798,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '258:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '264:53'))),
       }),
     }))
   }
@@ -792,7 +807,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:300)
+ * (spec/cluster/replication.mu:306)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -845,25 +860,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     12,
-    put(state.pending, id, alter(valueAt(state.pending, id, '316:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '322:5'), { waiting: state.replicas })),
   )
   if (x.asked(13, !same(revision(x), before2))) {
     state.pending = x.wrote(
       14,
-      put(state.pending, id, alter(valueAt(state.pending, id, '317:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '323:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(15, order.kind === 'Revise')) {
     state.pending = x.wrote(
       16,
-      put(state.pending, id, alter(valueAt(state.pending, id, '318:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '324:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     17,
-    put(state.pending, id, alter(valueAt(state.pending, id, '319:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '325:5'), { refused: !accepted })),
   )
-  if (x.asked(18, !accepted && !valueAt(state.pending, id, '322:29').repeated)) {
+  if (x.asked(18, !accepted && !valueAt(state.pending, id, '328:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -874,7 +889,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:330)
+ * (spec/cluster/replication.mu:336)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -899,7 +914,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   revise(
     x,
-    alter(redefining(x, itemAt(results, 0, '350:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '356:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -910,7 +925,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:363)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:369)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -921,13 +936,13 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:371) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:377) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(26, valueAt(state.pending, id, '372:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '373:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '374:5'), { waiting })))
+  if (!x.asked(26, valueAt(state.pending, id, '378:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '379:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '380:5'), { waiting })))
   if (x.asked(28, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -935,15 +950,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:379)
+ * (spec/cluster/replication.mu:385)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '380:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '386:32').refused
   if (x.asked(29, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '382:11').revision
+  const made = valueAt(state.pending, id, '388:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(30, done2 && made.epoch > 0)) {
@@ -963,7 +978,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:394)
+ * (spec/cluster/replication.mu:400)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -984,7 +999,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:417 */
+/** spec/cluster/replication.mu:423 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(32, List.of<Configuration>())
@@ -993,7 +1008,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:435)
+ * (spec/cluster/replication.mu:441)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1002,32 +1017,32 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:152 */
+/** spec/cluster/replication.mu:157 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '152:39')
+  return itemAt(state.loaded, 0, '157:39')
 }
 
-/** spec/cluster/replication.mu:153 */
+/** spec/cluster/replication.mu:158 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '153:29').lineage, 0, '153:29')
+  return itemAt(itemAt(state.loaded, 0, '158:29').lineage, 0, '158:29')
 }
 
-/** spec/cluster/replication.mu:228 */
+/** spec/cluster/replication.mu:234 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '229:50').revision) &&
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '235:50').revision) &&
       get(state.digests, n) === get(state.digests, self)
   )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:233)
+ * fenced. (spec/cluster/replication.mu:239)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '234:16')
+  let best: NodeId = min(state.replicas, '240:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '236:19')
+    const other = valueAt(state.offers, best, '242:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1038,21 +1053,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:358)
+ * (spec/cluster/replication.mu:364)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:390 */
+/** spec/cluster/replication.mu:396 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '390:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '396:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:410)
+ * (spec/cluster/replication.mu:416)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1067,88 +1082,91 @@ function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<s
 const settingsOfReplicator: Settings<ReplicatorConfig> = {
   fields: [
     { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true },
+    { name: 'protocol', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     comparesDigests: () => false,
+    protocol: () => protocolVersion,
   },
   requires: [],
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 177, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 1 */ { kind: 'if', file, line: 249, column: 8, text: 'given != before' },
-  /* 2 */ { kind: 'if', file, line: 252, column: 10, text: 'conflict' },
-  /* 3 */ { kind: 'assign', file, line: 252, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 4 */ { kind: 'if', file, line: 257, column: 8, text: 'discarded != []' },
-  /* 5 */ { kind: 'where', file, line: 305, column: 26, text: 'allowed' },
-  /* 6 */ { kind: 'where', file, line: 306, column: 41, text: 'allowed' },
-  /* 7 */ { kind: 'where', file, line: 307, column: 34, text: 'allowed' },
-  /* 8 */ { kind: 'where', file, line: 311, column: 38, text: 'not granted' },
-  /* 9 */ { kind: 'if', file, line: 312, column: 15, text: 'allowed' },
-  /* 10 */ { kind: 'if', file, line: 314, column: 8, text: 'allowed' },
-  /* 11 */ { kind: 'when', file, line: 315, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 12 */ { kind: 'assign', file, line: 316, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 13 */ { kind: 'if', file, line: 317, column: 8, text: 'revision() != before' },
-  /* 14 */ { kind: 'assign', file, line: 317, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 15 */ { kind: 'if', file, line: 318, column: 8, text: 'order is Revise(_)' },
-  /* 16 */ { kind: 'assign', file, line: 318, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 17 */ { kind: 'assign', file, line: 319, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 18 */ { kind: 'if', file, line: 322, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 19 */ { kind: 'if', file, line: 326, column: 8, text: 'not allowed' },
-  /* 20 */ { kind: 'if', file, line: 332, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 21 */ { kind: 'if', file, line: 337, column: 8, text: 'results == []' },
-  /* 22 */ { kind: 'if', file, line: 341, column: 8, text: 'edit.content == Unchanged' },
-  /* 23 */ { kind: 'if', file, line: 344, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 24 */ { kind: 'if', file, line: 347, column: 8, text: 'edit.resolves' },
-  /* 25 */ { kind: 'when', file, line: 364, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 26 */ { kind: 'when', file, line: 372, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 27 */ { kind: 'assign', file, line: 374, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 28 */ { kind: 'if', file, line: 375, column: 8, text: 'waiting == {}' },
-  /* 29 */ { kind: 'if', file, line: 381, column: 8, text: 'decided and not done' },
-  /* 30 */ { kind: 'where', file, line: 383, column: 24, text: 'done and made.epoch > 0' },
-  /* 31 */ { kind: 'assign', file, line: 386, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 32 */ { kind: 'assign', file, line: 418, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 33 */ { kind: 'assign', file, line: 419, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 34 */ { kind: 'when', file, line: 156, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 35 */ { kind: 'assign', file, line: 157, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 36 */ { kind: 'assign', file, line: 158, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 37 */ { kind: 'when', file, line: 162, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 38 */ { kind: 'assign', file, line: 163, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 39 */ { kind: 'assign', file, line: 183, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 40 */ { kind: 'assign', file, line: 185, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 41 */ { kind: 'assign', file, line: 186, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 42 */ { kind: 'assign', file, line: 187, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 43 */ { kind: 'assign', file, line: 188, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 44 */ { kind: 'assign', file, line: 189, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 45 */ { kind: 'assign', file, line: 190, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 46 */ { kind: 'if', file, line: 192, column: 10, text: 'isPerishable(p.order)' },
-  /* 47 */ { kind: 'assign', file, line: 195, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 200, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 49 */ { kind: 'if', file, line: 201, column: 8, text: 'config.comparesDigests' },
-  /* 50 */ { kind: 'where', file, line: 209, column: 37, text: 'ring == synced' },
-  /* 51 */ { kind: 'assign', file, line: 209, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 52 */ { kind: 'where', file, line: 210, column: 50, text: 'ring == synced' },
-  /* 53 */ { kind: 'assign', file, line: 211, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
-  /* 54 */ { kind: 'when', file, line: 212, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 55 */ { kind: 'if', file, line: 213, column: 12, text: 'allHaveIt()' },
-  /* 56 */ { kind: 'if', file, line: 215, column: 19, text: 'self == newest()' },
-  /* 57 */ { kind: 'assign', file, line: 218, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 58 */ { kind: 'where', file, line: 220, column: 34, text: 'ring == synced' },
-  /* 59 */ { kind: 'assign', file, line: 221, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 60 */ { kind: 'where', file, line: 222, column: 47, text: 'phase == Accepting' },
-  /* 61 */ { kind: 'where', file, line: 223, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 62 */ { kind: 'if', file, line: 265, column: 8, text: 'phase == Syncing' },
-  /* 63 */ { kind: 'assign', file, line: 270, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 64 */ { kind: 'assign', file, line: 271, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 65 */ { kind: 'when', file, line: 272, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 66 */ { kind: 'assign', file, line: 273, column: 5, text: 'served := true', field: 'served' },
-  /* 67 */ { kind: 'if', file, line: 275, column: 8, text: 'revision().ring.seq == 0' },
-  /* 68 */ { kind: 'when', file, line: 284, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 69 */ { kind: 'if', file, line: 285, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 70 */ { kind: 'assign', file, line: 290, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
-  /* 71 */ { kind: 'if', file, line: 291, column: 8, text: 'phase == Accepting' },
-  /* 72 */ { kind: 'if', file, line: 293, column: 15, text: 'isPerishable(order)' },
-  /* 73 */ { kind: 'assign', file, line: 297, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file, line: 182, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 1 */ { kind: 'if', file, line: 255, column: 8, text: 'given != before' },
+  /* 2 */ { kind: 'if', file, line: 258, column: 10, text: 'conflict' },
+  /* 3 */ { kind: 'assign', file, line: 258, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 4 */ { kind: 'if', file, line: 263, column: 8, text: 'discarded != []' },
+  /* 5 */ { kind: 'where', file, line: 311, column: 26, text: 'allowed' },
+  /* 6 */ { kind: 'where', file, line: 312, column: 41, text: 'allowed' },
+  /* 7 */ { kind: 'where', file, line: 313, column: 34, text: 'allowed' },
+  /* 8 */ { kind: 'where', file, line: 317, column: 38, text: 'not granted' },
+  /* 9 */ { kind: 'if', file, line: 318, column: 15, text: 'allowed' },
+  /* 10 */ { kind: 'if', file, line: 320, column: 8, text: 'allowed' },
+  /* 11 */ { kind: 'when', file, line: 321, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 12 */ { kind: 'assign', file, line: 322, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 13 */ { kind: 'if', file, line: 323, column: 8, text: 'revision() != before' },
+  /* 14 */ { kind: 'assign', file, line: 323, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 15 */ { kind: 'if', file, line: 324, column: 8, text: 'order is Revise(_)' },
+  /* 16 */ { kind: 'assign', file, line: 324, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 17 */ { kind: 'assign', file, line: 325, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 18 */ { kind: 'if', file, line: 328, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 19 */ { kind: 'if', file, line: 332, column: 8, text: 'not allowed' },
+  /* 20 */ { kind: 'if', file, line: 338, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 21 */ { kind: 'if', file, line: 343, column: 8, text: 'results == []' },
+  /* 22 */ { kind: 'if', file, line: 347, column: 8, text: 'edit.content == Unchanged' },
+  /* 23 */ { kind: 'if', file, line: 350, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 24 */ { kind: 'if', file, line: 353, column: 8, text: 'edit.resolves' },
+  /* 25 */ { kind: 'when', file, line: 370, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 26 */ { kind: 'when', file, line: 378, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 27 */ { kind: 'assign', file, line: 380, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 28 */ { kind: 'if', file, line: 381, column: 8, text: 'waiting == {}' },
+  /* 29 */ { kind: 'if', file, line: 387, column: 8, text: 'decided and not done' },
+  /* 30 */ { kind: 'where', file, line: 389, column: 24, text: 'done and made.epoch > 0' },
+  /* 31 */ { kind: 'assign', file, line: 392, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 32 */ { kind: 'assign', file, line: 424, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 33 */ { kind: 'assign', file, line: 425, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 34 */ { kind: 'when', file, line: 161, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 35 */ { kind: 'assign', file, line: 162, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 36 */ { kind: 'assign', file, line: 163, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 37 */ { kind: 'when', file, line: 167, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 38 */ { kind: 'assign', file, line: 168, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 39 */ { kind: 'assign', file, line: 188, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 40 */ { kind: 'assign', file, line: 190, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 41 */ { kind: 'assign', file, line: 191, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 42 */ { kind: 'assign', file, line: 192, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 43 */ { kind: 'assign', file, line: 193, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 44 */ { kind: 'assign', file, line: 194, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 45 */ { kind: 'assign', file, line: 195, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 46 */ { kind: 'if', file, line: 197, column: 10, text: 'isPerishable(p.order)' },
+  /* 47 */ { kind: 'assign', file, line: 200, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 205, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 49 */ { kind: 'if', file, line: 206, column: 8, text: 'config.comparesDigests' },
+  /* 50 */ { kind: 'where', file, line: 214, column: 37, text: 'ring == synced' },
+  /* 51 */ { kind: 'assign', file, line: 214, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 52 */ { kind: 'where', file, line: 215, column: 59, text: 'ring == synced' },
+  /* 53 */ { kind: 'assign', file, line: 216, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 54 */ { kind: 'when', file, line: 217, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 55 */ { kind: 'assign', file, line: 218, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 56 */ { kind: 'if', file, line: 219, column: 12, text: 'allHaveIt()' },
+  /* 57 */ { kind: 'if', file, line: 221, column: 19, text: 'self == newest()' },
+  /* 58 */ { kind: 'assign', file, line: 224, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 59 */ { kind: 'where', file, line: 226, column: 34, text: 'ring == synced' },
+  /* 60 */ { kind: 'assign', file, line: 227, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 61 */ { kind: 'where', file, line: 228, column: 47, text: 'phase == Accepting' },
+  /* 62 */ { kind: 'where', file, line: 229, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 63 */ { kind: 'if', file, line: 271, column: 8, text: 'phase == Syncing' },
+  /* 64 */ { kind: 'assign', file, line: 276, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 65 */ { kind: 'assign', file, line: 277, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 66 */ { kind: 'when', file, line: 278, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 67 */ { kind: 'assign', file, line: 279, column: 5, text: 'served := true', field: 'served' },
+  /* 68 */ { kind: 'if', file, line: 281, column: 8, text: 'revision().ring.seq == 0' },
+  /* 69 */ { kind: 'when', file, line: 290, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 70 */ { kind: 'if', file, line: 291, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 71 */ { kind: 'assign', file, line: 296, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
+  /* 72 */ { kind: 'if', file, line: 297, column: 8, text: 'phase == Accepting' },
+  /* 73 */ { kind: 'if', file, line: 299, column: 15, text: 'isPerishable(order)' },
+  /* 74 */ { kind: 'assign', file, line: 303, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1158,6 +1176,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'synced', shape: RingShape, durable: false },
     { name: 'replicas', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'offers', shape: { kind: 'map', key: { kind: 'node' }, of: OfferShape }, durable: false },
+    { name: 'protocol', shape: { kind: 'int' }, durable: false },
     { name: 'digests', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
     { name: 'served', shape: { kind: 'bool' }, durable: false },
     { name: 'pending', shape: { kind: 'map', key: { kind: 'int' }, of: PendingShape }, durable: false },
@@ -1173,7 +1192,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:119 */
+/** spec/cluster/replication.mu:120 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: CibLoaded | FirstCib | Transitional | Regular | SyncDone | Announced | Serving | Ask | Withdraw | Amend,
   emits: SaveCib
@@ -1194,7 +1213,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: 'b034f2f742d06ca08a6285a58a5bda69444d33aca1346ffa3c16c66ef0f21307',
+  hash: '9d650693323b7a21ed96d32af98da063a38459a611d5520e899432590d3c9489',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -46,7 +46,7 @@ export const largestControllerMessage: number = 134217728
 /**
  * The process group of the controllers' messages. No process joins it, so corosync orders its messages but delivers them to no client.
  */
-export const controllers: string = 'muster-resources-3'
+export const controllers: string = 'muster-resources-4'
 
 /** The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment. */
 export const mostParts: number = 10000
@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '96208298c74a630cb1c408f3fea473fde6206fbc455d2517ae3556fcebb0e54c',
+  hash: '33a7e26faf3d1dae049594788a8b74ef9bf9f32a94c0b2707b650a6a177c7457',
   config: settings.fields,
   phases: [],
   state: rules.state,

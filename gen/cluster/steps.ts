@@ -1,6 +1,5 @@
 // Written by `npm run gen` from spec/cluster/steps.mu. Do not edit.
 
-import { memoised } from '../../src/core/memo.ts'
 import {
   alter,
   dropKeys,
@@ -12,14 +11,15 @@ import {
   indices,
   keepKeys,
   keysOf,
-  mapValues,
   meets,
+  only,
   pairs,
   put,
   size,
   sortBy,
   toSet,
   union,
+  without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
@@ -148,13 +148,7 @@ export function stepsOf(cib: Cib): SortedMap<number, Step> {
 
 /** Runs the scheduler. (spec/cluster/steps.mu:36) */
 export function runScheduler(cib: Cib): Transition {
-  return memoised(
-    'cluster/steps.runScheduler',
-    [cib],
-    () => {
-      return schedule(cib)
-    },
-  )
+  return schedule(cib)
 }
 
 /** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:39) */
@@ -302,32 +296,7 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
 
-/**
- * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
- * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:117)
- */
-export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
-  return mapValues(
-    steps,
-    s => given(
-      s.deed,
-      it =>
-        it.kind === 'Runs' && it.job.task === 'promote'
-          ? alter(s, {
-              after: union(
-                s.after,
-                setOf<number>(
-                  pairs(steps).filter(([p, other]) => probedResource(other) === it.job.name).map(([p, other]) => p),
-                ),
-              ),
-            })
-          : s,
-    ),
-  )
-}
-
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:127) */
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:116) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -341,13 +310,13 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:133) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:122) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '136:3')
+    round(turn, limit, '125:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
@@ -355,9 +324,42 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
 }
 
 /**
+ * The steps `some` and all that they wait for, followed by the notifications that report their completion.
+ * (spec/cluster/steps.mu:133)
+ */
+export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
+  let kept: SortedSet<number> = some
+  let more: SortedSet<number> = some
+  const limit = size(steps)
+  for (let turn = 0; size(more) !== 0; turn++) {
+    round(turn, limit, '136:3')
+    let before2: SortedSet<number> = emptySet<number>()
+    for (const id of more.items) {
+      before2 = union(before2, valueAt(steps, id, '138:41').after)
+    }
+    more = only(without(before2, kept), id2 => has(steps, id2))
+    kept = union(kept, more)
+  }
+  const reports = setOf<number>(pairs(steps).filter(([id3, s]) => isPseudoOrPostNotification(s)).map(([id3, s]) => id3))
+  return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
+}
+
+/** spec/cluster/steps.mu:145 */
+export function isPseudoOrPostNotification(step: Step): boolean {
+  const other = step.deed
+  if (other.kind === 'Runs') {
+    const { job } = other
+    const key = job.notifies
+    if (key !== null) return key.moment === 'post'
+    return false
+  }
+  return same(other, Passes$({ kind: 'Passes' }))
+}
+
+/**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
  * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
- * partition, so it is only stopped. (spec/cluster/steps.mu:146)
+ * partition, so it is only stopped. (spec/cluster/steps.mu:156)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -385,12 +387,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:165 */
+/** spec/cluster/steps.mu:175 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:168) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:178) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -414,7 +416,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:178)
+ * (spec/cluster/steps.mu:188)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -435,7 +437,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:192)
+ * find a resource to stop. (spec/cluster/steps.mu:202)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -449,7 +451,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:200 */
+/** spec/cluster/steps.mu:210 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -464,19 +466,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '211:56').name,
+    name: itemAt(work.resources, r, '221:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '212:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '222:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '213:54').name,
+    name: itemAt(work.resources, r, '223:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:222) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:232) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -489,10 +491,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:237 */
+/** spec/cluster/steps.mu:247 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '238:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '239:15')
+  const resource = itemAt(work.resources, r, '248:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '249:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -510,7 +512,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:256)
+ * (spec/cluster/steps.mu:266)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {

@@ -9,10 +9,8 @@ import {
   given,
   has,
   indices,
-  keepKeys,
   keysOf,
   merge,
-  only,
   pairs,
   put,
   size,
@@ -21,10 +19,10 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
-import { type Own, mayRun, mayStillBePromoted, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { type Own, isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isClean, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { type Step, inFlight, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { type Step, inFlight, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import { oppositesIn, waitingIn } from '../policy/constraints/unowned.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
@@ -37,7 +35,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
  */
 
 const file = 'spec/cluster/ticket-loss.mu'
-const { int, itemAt, replaceAt, round, valueAt } = partialOps(file)
+const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
 /** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:15) */
 export function dependencies(cib: Cib): List<Ticket> {
@@ -78,17 +76,17 @@ export function withoutTicket(cib: Cib): SortedSet<string> {
 }
 
 /**
- * The resources with `loss-policy=fence`. Their nodes are fenced as soon as the ticket is lost, which cannot wait for a probe, so a
- * cleanup keeps the record of where they run. (spec/cluster/ticket-loss.mu:42)
+ * The resources that have lost a ticket with `loss-policy=fence`. The fencing of their nodes cannot wait for a probe.
+ * (spec/cluster/ticket-loss.mu:41)
  */
 export function underDeadman(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
     cib,
-    new List<Ticket>(dependencies(cib).items.filter(t => t.loss === 'fence' && !optionsOf(cib).maintenance)),
+    new List<Ticket>(dependencies(cib).items.filter(t => t.loss === 'fence' && !has(keysOf(cib.tickets), t.ticket))),
   )
 }
 
-/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:46) */
+/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:45) */
 export function mayRunWithoutTicket(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
@@ -96,7 +94,7 @@ export function mayRunWithoutTicket(cib: Cib): boolean {
 
 /**
  * Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
- * has not been probed there. (spec/cluster/ticket-loss.mu:53)
+ * has not been probed there. (spec/cluster/ticket-loss.mu:52)
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
   const histories = new List<History>(nodeHistoryOf(node).histories.items.filter(h => has(names, h.name)))
@@ -112,7 +110,7 @@ export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
 
 /**
  * Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
- * the stops that will be needed. (spec/cluster/ticket-loss.mu:64)
+ * the stops that will be needed. (spec/cluster/ticket-loss.mu:63)
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -134,7 +132,7 @@ export function assumingActive(cib: Cib): Cib {
 /**
  * Records instances as promoted if their demotion has failed and their promoted role has lost a ticket with `loss-policy=fence`, so
  * that their nodes are fenced. The scheduler, like Pacemaker's, takes such an instance for unpromoted, and would wait for its stop.
- * (spec/cluster/ticket-loss.mu:79)
+ * (spec/cluster/ticket-loss.mu:78)
  */
 export function assumingPromoted(cib: Cib): Cib {
   const lost = new List<Ticket>(
@@ -148,34 +146,40 @@ export function assumingPromoted(cib: Cib): Cib {
   const names = dependentsOfAll(cib, lost)
   let nodes: List<NodeEntry> = cib.nodes
   for (const n of indices(nodes).items) {
-    let own: Own = nodeHistoryOf(itemAt(nodes, n, '89:29'))
-    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '90:55').name))) {
-      const entries = itemAt(own.histories, i2, '91:21').outcomes
-      if (mayStillBePromoted(entries)) {
-        const last2 = new List<Outcome>(entries.items.filter(o => o.interval === 0 && !o.latest))
-        own = alter(own, {
-          histories: replaceAt(
-            own.histories,
-            i2,
-            alter(itemAt(own.histories, i2, '94:9'), {
-              outcomes: new List<Outcome>(
-                last2.items.map(o2 => alter(o2, { task: 'promote', status: 0, code: 0, expected: 0 })),
+    let own: Own = nodeHistoryOf(itemAt(nodes, n, '88:29'))
+    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '89:55').name))) {
+      const entries = itemAt(own.histories, i2, '90:21').outcomes
+      const demotion = lastAction(entries)
+      matched: {
+        if (demotion !== null) {
+          if (mayStillBePromoted(entries)) {
+            own = alter(own, {
+              histories: replaceAt(
+                own.histories,
+                i2,
+                alter(itemAt(own.histories, i2, '92:9'), {
+                  outcomes: List.of<Outcome>(alter(demotion, { task: 'promote', status: 0, code: 0 })),
+                }),
+                '92:9',
               ),
-            }),
-            '94:9',
-          ),
-        })
-        nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '95:37'), own), '95:9')
+            })
+            nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '93:37'), own), '93:9')
+            break matched
+          }
+        }
+        {
+          break matched
+        }
       }
     }
   }
   return alter(cib, { nodes })
 }
 
-/** spec/cluster/ticket-loss.mu:102 */
+/** spec/cluster/ticket-loss.mu:100 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
-    outcomes.items.filter(o => o.status !== -1 || !among<string>(o.task, 'monitor', 'reload-agent')).map(
+    outcomes.items.filter(o => o.status !== -1 || o.task !== 'monitor' && isAction(o.task)).map(
       o => o.status !== -1
         ? o
         : alter(o, { task: among<string>(o.task, 'promote', 'demote') ? 'promote' : 'start', status: 0, code: 0 })
@@ -186,7 +190,7 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
  * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
- * (spec/cluster/ticket-loss.mu:112)
+ * (spec/cluster/ticket-loss.mu:110)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -198,31 +202,34 @@ export function urgentSteps(
     steps,
     setOf<number>(pairs(steps).filter(([id, s]) => mustWait(s, cib, names)).map(([id, s]) => id)),
   )
-  let wanted: SortedSet<number> = emptySet<number>()
-  let more: SortedSet<number> = setOf<number>(
-    pairs(dropKeys(steps, held)).filter(
-      ([id2, s2]) => s2.deed.kind === 'Fences' || among<string>(taskOf(s2), 'stop', 'demote', 'monitor')
-    ).map(([id2, s2]) => id2),
+  const wanted = setOf<number>(
+    pairs(dropKeys(steps, held)).filter(([id2, s2]) => isUrgent(s2, names) || probedResource(s2) !== null).map(
+      ([id2, s2]) => id2
+    ),
   )
-  const limit = size(steps)
-  for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '121:3')
-    wanted = union(wanted, more)
-    more = only(
-      without(keysOf(steps), wanted),
-      id3 => more.items.some(m => has(valueAt(steps, m, '123:79').after, id3)),
-    )
-  }
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
-    keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '126:29'), itemAt(flying, i, '126:37')] as const)),
+    necessaryFor(dropKeys(steps, held), wanted),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '115:49'), itemAt(flying, i, '115:57')] as const)),
   )
 }
 
 /**
+ * Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
+ * (spec/cluster/ticket-loss.mu:119)
+ */
+export function isUrgent(step: Step, names: SortedSet<string>): boolean {
+  const other = step.deed
+  if (other.kind === 'Runs') {
+    const { job } = other
+    return among<string>(job.task, 'stop', 'demote') && has(names, job.name)
+  }
+  return other.kind === 'Fences'
+}
+
+/**
  * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:130)
+ * (spec/cluster/ticket-loss.mu:125)
  */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
@@ -230,7 +237,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
     const { host, job } = it
     if (probedResource(step) !== null) {
       return !has(names, job.name) ||
-        nodeHistoryOf(itemAt(cib.nodes, host, '133:36')).histories.items.some(
+        nodeHistoryOf(itemAt(cib.nodes, host, '128:36')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -238,7 +245,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      nodeHistoryOf(itemAt(cib.nodes, host2, '136:36')).histories.items.some(
+      nodeHistoryOf(itemAt(cib.nodes, host2, '131:36')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -253,7 +260,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:144)
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:139)
  */
 export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -264,7 +271,7 @@ export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: s
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:151)
+ * (spec/cluster/ticket-loss.mu:146)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -284,7 +291,7 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 /**
  * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
- * (spec/cluster/ticket-loss.mu:165)
+ * (spec/cluster/ticket-loss.mu:160)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
@@ -303,9 +310,9 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
             steps = put(
               steps,
               id2,
-              alter(valueAt(steps, id2, '173:9'), {
+              alter(valueAt(steps, id2, '168:9'), {
                 after: union(
-                  valueAt(steps, id2, '173:28').after,
+                  valueAt(steps, id2, '168:28').after,
                   without(probes, withSuccessors(steps, setOf<number>([id2]))),
                 ),
               }),
@@ -324,7 +331,7 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:182)
+ * that one. (spec/cluster/ticket-loss.mu:177)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))

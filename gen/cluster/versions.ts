@@ -31,24 +31,27 @@ import {
 } from '../totem/types.ts'
 
 /**
- * Detects members whose controller uses another protocol version.
+ * Detects members whose controller cannot work with this one.
  *
- * Controllers of different versions must not act on each other's messages. Each version therefore has its own process group, and a
- * controller does nothing until every member of its ring has reported in that group. A mixed ring thus stalls on both sides. This
- * machine only identifies the cause: each member multicasts its version on each new ring, and a mismatch is reported as
- * `Incompatible`.
+ * Versions 1 to 3 of the controllers' protocol each have their own process group, and a controller does nothing until every member of
+ * its ring has reported in its group. A ring that mixes them with another version thus stalls on both sides. This machine only
+ * identifies the cause: each member multicasts its `generation` on each new ring, and a mismatch is reported as `Incompatible`.
+ *
+ * Version 4 and all later ones share a group. Each member states its newest version in `RevisionOffer`, the first round of a ring, and
+ * the ring uses the lowest of these (`Replicator.protocol`). A later version must keep that round as it is, and may send a new message or
+ * decide differently only on a ring that uses it. Nodes can then be upgraded one at a time.
  */
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:23) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:27) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:25 */
+/** spec/cluster/versions.mu:29 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -73,14 +76,14 @@ const Multicast$ = maker<Multicast>('kind', 'payload')
 const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
-/**
- * Increment this, and the number in the group's name in `cluster/stacks`, whenever the messages or the decisions derived from them
- * change.
- */
-export const protocolVersion: number = 3
+/** Increment this whenever the messages or the decisions derived from them change. */
+export const protocolVersion: number = 4
+
+/** The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number. */
+export const generation: number = 4
 
 /**
- * These group names never change. An announcement carries the sender's version in the process id field. Versions 1 and 2 announce
+ * These group names never change. An announcement carries the sender's generation in the process id field. Versions 1 and 2 announce
  * nothing, and share `unversionedGroup`.
  */
 export const versionGroup: string = 'muster-version'
@@ -137,28 +140,28 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:34 */
+/** spec/cluster/versions.mu:38 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:38 */
+/** spec/cluster/versions.mu:42 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
-    payload: GroupMcast$({ kind: 'GroupMcast', group: versionGroup, pid: protocolVersion, body: ability, size: 10 }),
+    payload: GroupMcast$({ kind: 'GroupMcast', group: versionGroup, pid: generation, body: ability, size: 10 }),
   }))
 }
 
-/** spec/cluster/versions.mu:42 */
+/** spec/cluster/versions.mu:46 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
     if (payload.kind === 'GroupMcast') {
       const { group, pid: version } = payload
-      if (x.asked(4, group === versionGroup && version !== protocolVersion)) {
+      if (x.asked(4, group === versionGroup && version !== generation)) {
         note(x, peer, version)
         break matched
       }
@@ -184,7 +187,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:53 */
+/** spec/cluster/versions.mu:57 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -199,14 +202,14 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 54, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 55, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 35, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 44, column: 46, text: 'group == versionGroup and version != protocolVersion' },
-  /* 5 */ { kind: 'where', file, line: 48, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 48, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 49, column: 40, text: 'group == unversionedGroup' },
+  /* 0 */ { kind: 'when', file, line: 58, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 39, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 40, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 48, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 52, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 52, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 53, column: 40, text: 'group == unversionedGroup' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -219,7 +222,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:27 */
+/** spec/cluster/versions.mu:31 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver,
   emits: Incompatible | Multicast,
@@ -228,7 +231,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '28679552bf049a79e06a0faf5acbea1e2569d69d0a656841196fb1175938cbfd',
+  hash: 'eb5769bf6c1baddf2114d7844a9f34fc4dff3139610a64a51cf65bc22397014e',
   config: settings.fields,
   phases: [],
   state: rules.state,

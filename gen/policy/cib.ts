@@ -65,7 +65,10 @@ export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarti
 
 /**
  * The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
- * (spec/policy/cib.mu:46)
+ *
+ * Only Muster's controller sets the last two fields (see `cluster/outcomes`). `changedSinceStart` compares the parameters that the resource
+ * runs with to the configured ones: it is `None` if they are equal, and `Unrecorded` until they have been compared. `cleanedUp`: an
+ * operator has asked for another probe. (spec/policy/cib.mu:50)
  */
 export type History = Rec & {
   readonly name: string
@@ -74,11 +77,13 @@ export type History = Rec & {
   readonly provider: string
   readonly type: string
   readonly outcomes: List<Outcome>
+  readonly changedSinceStart: Change | null
+  readonly cleanedUp: boolean
 }
 
 /**
  * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
- * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:57)
+ * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:63)
  */
 export type Failures = Rec & {
   readonly name: string
@@ -90,12 +95,12 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:68) */
+/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:74) */
 export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
- * not in it; -1: it never was). (spec/policy/cib.mu:72)
+ * not in it; -1: it never was). (spec/policy/cib.mu:78)
  */
 export type Peer = Rec & {
   readonly member: number
@@ -107,7 +112,7 @@ export type Peer = Rec & {
 
 /**
  * A node with its attributes and status. `failures`, `promotions` and `health` are parsed copies of some of those attributes.
- * (spec/policy/cib.mu:75)
+ * (spec/policy/cib.mu:81)
  */
 export type NodeEntry = Rec & {
   readonly name: string
@@ -119,12 +124,12 @@ export type NodeEntry = Rec & {
   readonly peer: Peer | null
 }
 
-/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:87) */
+/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:93) */
 export type Party = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
- * (spec/policy/cib.mu:90)
+ * (spec/policy/cib.mu:96)
  */
 export type Location = Rec & {
   readonly name: string
@@ -136,7 +141,7 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:91 */
+/** spec/policy/cib.mu:97 */
 export type Colocation = Rec & {
   readonly name: string
   readonly dependent: Party
@@ -146,12 +151,12 @@ export type Colocation = Rec & {
   readonly influence: boolean | null
 }
 
-/** The `kind` of an ordering constraint. (spec/policy/cib.mu:100) */
+/** The `kind` of an ordering constraint. (spec/policy/cib.mu:106) */
 export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
 
 /**
  * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
- * (spec/policy/cib.mu:102)
+ * (spec/policy/cib.mu:108)
  */
 export type Order = Rec & {
   readonly name: string
@@ -168,7 +173,7 @@ export type Order = Rec & {
  * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which matter
  * for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
  * set takes part with its member nearest to the other set, and any other set with all its members.
- * (spec/policy/cib.mu:115)
+ * (spec/policy/cib.mu:121)
  */
 export type Among = Rec & {
   readonly order: Order
@@ -177,7 +182,7 @@ export type Among = Rec & {
   readonly neighbours: boolean
 }
 
-/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:117) */
+/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:123) */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -187,7 +192,7 @@ export type Ticket = Rec & {
 
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
- * (spec/policy/cib.mu:119)
+ * (spec/policy/cib.mu:125)
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
@@ -199,7 +204,7 @@ export type Constraint =
 
 /**
  * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
- * (spec/policy/cib.mu:128)
+ * (spec/policy/cib.mu:134)
  */
 export type Cib = Rec & {
   readonly now: number
@@ -298,6 +303,8 @@ export const HistoryShape: RecordShape = {
     { name: 'provider', shape: { kind: 'text' } },
     { name: 'type', shape: { kind: 'text' } },
     { name: 'outcomes', shape: { kind: 'list', of: OutcomeShape } },
+    { name: 'changedSinceStart', shape: { kind: 'option', of: ChangeShape } },
+    { name: 'cleanedUp', shape: { kind: 'bool' } },
   ],
 }
 

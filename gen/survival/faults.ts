@@ -27,11 +27,12 @@ import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../..
 import {
   type Ending,
   type Job,
+  type Own,
   emptyHistory,
+  mayRun,
   nodeHistoryOf,
   runs,
-  sorted,
-  withAgentResult,
+  showsFailure,
   withFailuresCleared,
 } from '../cluster/outcomes.ts'
 import { asFenced, asLost, asOnline } from '../cluster/peers.ts'
@@ -41,7 +42,7 @@ import { isSatellite } from '../policy/unpack/nodes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
 import { type Fencer, FencerShape } from '../survival/fencer.ts'
-import { historyAt, storeHistory, withFailCount } from '../survival/reaction.ts'
+import { historyAt, storeHistory, withFailCount, withOperation } from '../survival/reaction.ts'
 import {
   type Defect,
   type Situation,
@@ -65,7 +66,7 @@ import type { Service, Survey } from '../survival/survey.ts'
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:17 */
+/** spec/survival/faults.mu:18 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -86,7 +87,7 @@ export type Event =
 
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
- * (spec/survival/faults.mu:39)
+ * (spec/survival/faults.mu:40)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -171,7 +172,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /**
  * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
- * (spec/survival/faults.mu:42)
+ * (spec/survival/faults.mu:43)
  */
 export function faultsAt(
   cluster: Situation,
@@ -221,7 +222,7 @@ export function faultsAt(
 
 /**
  * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
- * (spec/survival/faults.mu:59)
+ * (spec/survival/faults.mu:60)
  */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
@@ -235,7 +236,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** The repairs that can occur in this state. (spec/survival/faults.mu:68) */
+/** The repairs that can occur in this state. (spec/survival/faults.mu:69) */
 export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -249,7 +250,7 @@ export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   return size(expiringResources(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:76 */
+/** spec/survival/faults.mu:77 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -259,7 +260,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:85) */
+/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:86) */
 export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -334,7 +335,7 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:115) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:116) */
 export function asRecorded(cib: Cib): Situation {
   return alter(stateWithoutFaults(
     alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
@@ -347,32 +348,32 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:123)
+ * (spec/survival/faults.mu:124)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '125:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '126:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:128)
+ * (spec/survival/faults.mu:129)
  */
 export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '129:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '130:78'))),
   )
   for (const h2 of union(ringNodes(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '131:17'))) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '132:17'))) {
       cluster2 = rejoinNode(cluster2, setup, h2)
     }
   }
   for (const h3 of union(ringNodes(cluster2.cib), satellites).items) {
     const transient = withoutAttributes(
-      concat(itemAt(cluster2.cib.nodes, h3, '134:39').transient, itemAt(setup.attributes, h3, '134:72')),
+      concat(itemAt(cluster2.cib.nodes, h3, '135:39').transient, itemAt(setup.attributes, h3, '135:72')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -380,8 +381,8 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          asOnline(itemAt(cluster2.cib.nodes, h3, '135:38'), alter(historyAt(cluster2, h3), { transient })),
-          '135:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '136:38'), alter(historyAt(cluster2, h3), { transient })),
+          '136:5',
         ),
       }),
     })
@@ -399,7 +400,7 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
 /**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:144)
+ * (spec/survival/faults.mu:145)
  */
 export function withConfiguration(cluster: Situation, other: Cib): Situation {
   const removed = without(
@@ -424,7 +425,7 @@ export function withConfiguration(cluster: Situation, other: Cib): Situation {
 
 /**
  * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:160)
+ * (spec/survival/faults.mu:161)
  */
 export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
@@ -442,7 +443,7 @@ export function withoutResources(node: NodeEntry, names: SortedSet<string>): Nod
 
 /**
  * The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket.
- * (spec/survival/faults.mu:171)
+ * (spec/survival/faults.mu:172)
  */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
@@ -462,7 +463,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:185)
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:186)
  */
 export function withPendingCompleted(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -478,14 +479,14 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:194 */
+/** spec/survival/faults.mu:195 */
 export function asCompleted(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:200)
+ * (spec/survival/faults.mu:201)
  */
 export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
@@ -493,7 +494,7 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '203:52')), '203:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '204:52')), '204:21'),
       }),
     })
   }
@@ -502,14 +503,14 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:208)
+ * (spec/survival/faults.mu:209)
  */
 export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '209:14')
+  const node = itemAt(cluster2.cib.nodes, h, '210:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '212:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '213:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -521,7 +522,7 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '219:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '220:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -537,11 +538,11 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:227)
+ * (spec/survival/faults.mu:228)
  */
 export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '228:14')
+  const node = itemAt(cluster2.cib.nodes, h, '229:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -553,12 +554,12 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '234:36'),
+              itemAt(setup.attributes, h, '235:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '231:3',
+        '232:3',
       ),
     }),
   })
@@ -570,7 +571,7 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-/** spec/survival/faults.mu:244 */
+/** spec/survival/faults.mu:245 */
 export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -578,15 +579,15 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '245:40'), name2, isSet),
-        '245:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '246:40'), name2, isSet),
+        '246:3',
       ),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:251) */
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:252) */
 export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -595,7 +596,7 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:255)
+ * (spec/survival/faults.mu:256)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -611,7 +612,7 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:269 */
+/** spec/survival/faults.mu:270 */
 export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -629,15 +630,15 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:284)
+ * (spec/survival/faults.mu:285)
  */
 export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
   if (job !== null) return storeHistory(
     cluster,
     h,
-    withAgentResult(
-      sorted(historyAt(cluster, h)),
+    withOperation(
+      historyAt(cluster, h),
       job,
       Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: cluster.cib.now, reason: '' }),
       false,
@@ -648,7 +649,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:300)
+ * (spec/survival/faults.mu:301)
  */
 export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
@@ -662,17 +663,40 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:310)
+ * (spec/survival/faults.mu:311)
  */
 export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '315:32')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '316:32')).failures.items.map(f => f.name)),
     ).items) {
-      cluster2 = storeHistory(cluster2, h, withFailuresCleared(historyAt(cluster2, h), name2))
+      cluster2 = storeHistory(cluster2, h, asProbedAgain(withFailuresCleared(historyAt(cluster2, h), name2), name2))
     }
   }
   return cluster2
+}
+
+/**
+ * The probe after a cleanup replaces a failed last action. It is assumed to find the resource running if it may be.
+ * (spec/survival/faults.mu:324)
+ */
+export function asProbedAgain(own: Own, name2: string): Own {
+  return alter(own, {
+    histories: new List<History>(
+      own.histories.items.map(
+        h => h.name === name2
+          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => asProbe(o, mayRun(h.outcomes)))) })
+          : h
+      ),
+    ),
+  })
+}
+
+/** spec/survival/faults.mu:331 */
+export function asProbe(o: Outcome, active: boolean): Outcome {
+  return o.interval === 0 && showsFailure(o)
+    ? alter(o, { task: 'monitor', status: 0, code: active ? 0 : 7, expected: 7 })
+    : o
 }

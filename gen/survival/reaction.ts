@@ -32,6 +32,7 @@ import {
   sorted,
   withAgentResult,
   withFailuresCleared,
+  withPendingOperation,
   withoutHistory,
   withoutMonitor,
 } from '../cluster/outcomes.ts'
@@ -317,28 +318,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/**
- * A node's operation history. Callers that record a result first order it by resource name, with `sorted`.
- * (spec/survival/reaction.mu:161)
- */
+/** A node's operation history. (spec/survival/reaction.mu:161) */
 export function historyAt(cluster: Situation, h: number): Own {
   return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '161:74'))
 }
 
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:164) */
+export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
+  return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
+}
+
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:164)
+ * (spec/survival/reaction.mu:168)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '165:14')
+  const node = itemAt(cluster2.cib.nodes, h, '169:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '166:3',
+        '170:3',
       ),
     }),
   })
@@ -347,7 +350,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:172)
+ * anonymous clones too. (spec/survival/reaction.mu:176)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -361,29 +364,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:182)
+ * (spec/survival/reaction.mu:186)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '184:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '188:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '186:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '190:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '190:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '194:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:194 */
+/** spec/survival/reaction.mu:198 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -392,11 +395,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '196:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '200:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '195:3',
+        '199:3',
       ),
     }),
   })
@@ -405,14 +408,14 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:203)
+ * (spec/survival/reaction.mu:207)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
   const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
-  const cluster = storeHistory(given2, h, withAgentResult(sorted(history), job, ending, true))
+  const cluster = storeHistory(given2, h, withOperation(history, job, ending, true))
   if (job.task === 'stop') {
     return withdrawPromotionScore(cluster, h, job)
   }
@@ -433,11 +436,11 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:220) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:224) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '222:16')
+    const node = itemAt(cluster2.cib.nodes, h, '226:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -445,7 +448,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '224:7',
+            '228:7',
           ),
         }),
       })
@@ -456,7 +459,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative score remains.
- * (spec/survival/reaction.mu:230)
+ * (spec/survival/reaction.mu:234)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -465,14 +468,14 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '231:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '235:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '233:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '237:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '231:3',
+        '235:3',
       ),
     }),
   })
@@ -482,7 +485,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:242)
+ * (spec/survival/reaction.mu:246)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -493,13 +496,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '245:14',
+      '249:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '247:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '251:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '248:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '252:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -507,13 +510,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '249:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '253:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '250:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '254:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '249:7',
+            '253:7',
           ),
         }),
       })
@@ -525,13 +528,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:259)
+ * (spec/survival/reaction.mu:263)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
     boolValue(merged(cluster.cib.settings, emptyContext), 'start-failure-is-fatal', true)
-  const history = withAgentResult(
-    sorted(historyAt(cluster, h)),
+  const history = withOperation(
+    historyAt(cluster, h),
     job,
     Ending$({ status: 0, code: 1, at: cluster.cib.now, reason: '' }),
     fatal,
@@ -541,11 +544,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '271:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '270:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:275 */
+/** spec/survival/reaction.mu:274 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

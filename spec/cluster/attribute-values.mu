@@ -25,6 +25,27 @@ type AttributeUpdate = {
 /// with other nodes since it started or returned from fencing. `fenced` gives each fenced node's last ring before the fencing.
 type AttributeSnapshot = { since: int, attributes: map<text, NodeAttribute>, fenced: map<Node, int> }
 
+fn assigned(current: AttributeValue?, assignment: Assignment): AttributeValue? = match assignment {
+  Assign(value) => Some(value)
+  Unset => None
+  KeepValue => current
+}
+
+/// Predicts the values after some updates. Only an attribute without dampening is written at once.
+fn withUpdates(inout table: map<Node, map<text, NodeAttribute>>, updates: list<AttributeUpdate>) {
+  for update in [u for u in updates where u.node in keys(table)] {
+    var attribute =
+      get(table[update.node], update.name)
+        ?? NodeAttribute(current: None, written: None, private: update.private, dampen: 0s)
+    attribute.current := assigned(attribute.current, update.assignment)
+    attribute.dampen := update.dampen ?? attribute.dampen
+    if attribute.dampen == 0s and not attribute.private { attribute.written := attribute.current }
+    table[update.node] :=
+      if attribute.current == None and attribute.written == None then table[update.node] - { update.name }
+      else table[update.node] + { update.name: attribute }
+  }
+}
+
 fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {
   var all: map<text, AttributeValue> = {}
   for name, attribute in attributes {

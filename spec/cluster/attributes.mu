@@ -12,26 +12,29 @@
 
 use totem/types: Ring, Regular, Transitional
 use cluster/messages: Announce, Announced, AttributesChanged, ApplyRequest, Synchronized
-use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, writtenOf
+use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, assigned, withUpdates, writtenOf
 
-/// `NotMember`: the node is offline, or has restarted since the request. `TooMany`: it already has `mostAttributes`.
-type UpdateResult = Updated | NotMember | TooMany
+/// `NotMember`: the node is offline. `TooMany`: it already has `mostAttributes`. `Congested`: `mostPendingUpdates` are waiting for a ring.
+type UpdateResult = Updated | NotMember | TooMany | Congested
 
-/// Requests an update. The answer comes when the update is delivered, so it is ordered before the result of the agent that requested
-/// it.
+/// Requests an update. The answer comes at once, even while the ring is re-forming, because an agent that waited would time out. The
+/// update is still ordered before the result of that agent, and queries on this node already see it (`visible`).
 signal UpdateAttribute(id: int, update: AttributeUpdate)
 signal AttributeUpdated(id: int, result: UpdateResult)
-signal WithdrawUpdate(id: int)
 
+/// The limit on the updates of one node that the ring has not ordered yet.
+const mostPendingUpdates: int = 10_000
 /// The limit on attributes per node.
 const mostAttributes: int = 1_000
 
 /// `since` is the incarnation of the node for which the update is meant.
 type PendingUpdate = { update: AttributeUpdate, since: int }
+type DeliveredUpdate = { from: Node, id: int, pending: PendingUpdate }
 
 machine Attributes {
-  /// `Collecting`: the snapshots of a new ring are incomplete. `Sharing`: all members have the same table.
-  phases Collecting, Sharing
+  /// `Suspended`: this node has not sent its snapshot on the current ring. `Collecting`: it has, and those of others are outstanding.
+  /// `Sharing`: all members have the same table.
+  phases Suspended, Collecting, Sharing
   state {
     /// The current ring.
     attributeRing: Ring = Ring(rep: self, seq: 0)
@@ -45,18 +48,21 @@ machine Attributes {
     lastShared: map<Node, int> = {}
     /// For each fenced node that has not returned, the last ring on which it was seen before the fencing.
     lastFenced: map<Node, int> = {}
-    /// This node's unanswered updates, by id. They are sent again on each new ring.
+    /// This node's undelivered updates, by id. They are sent again on each new ring.
     updates: map<int, PendingUpdate> = {}
     /// The snapshots that have arrived on this ring.
     snapshots: map<Node, AttributeSnapshot> = {}
+    /// The updates that were delivered before the last snapshot.
+    early: list<DeliveredUpdate> = []
   }
   timer dampening(name: text) = 5s
 
   // ---------------------------------------------------------------- a new ring
 
-  on Transitional { become Collecting }
+  on Transitional { become Suspended }
   on Regular(ring, members) {
-    become Collecting
+    become Suspended
+    early := []
     attributeRing := ring
     holders := members
     snapshots := {}
@@ -66,10 +72,13 @@ machine Attributes {
     if incarnations[self] == 0 and size(members) > 1 { incarnations[self] := ring.seq }
   }
 
-  /// This machine is below the controller in the stack, so each member sends its snapshot before its status report.
+  /// This machine is below the controller in the stack, so each member sends its snapshot and its undelivered updates before its
+  /// status report. The first transition of the ring therefore sees every value that an agent has set before its result.
   on Synchronized {
     let snapshot = AttributeSnapshot(since: incarnations[self], attributes: table[self], fenced: lastFenced)
     emit Announce(msg: AttributesOf(attributeRing, snapshot: snapshot))
+    become Collecting
+    for id, p in updates { submit(id, p) }
   }
 
   /// Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
@@ -87,9 +96,11 @@ machine Attributes {
       for name, attribute in attributes { dampen(name, attribute) }
     }
     publish()
-    for id, p in updates {
-      if self in void { conclude(id, NotMember) } else { submit(id, p) }
+    if self in void { updates := {} }
+    for one in early {
+      if one.from not in void { deliver(one) }
     }
+    early := []
   }
 
   on Announced(msg, from) {
@@ -99,8 +110,8 @@ machine Attributes {
         if holders subset keys(snapshots) { merge() }
       }
       AttributeSet(ring, id, update, since) where ring == attributeRing => {
-        let result = apply(update, update.node == from or get(incarnations, update.node) == Some(since))
-        if from == self and id in keys(updates) { conclude(id, result) }
+        let one = DeliveredUpdate(from: from, id: id, pending: PendingUpdate(update: update, since: since))
+        if snapshots == {} { deliver(one) } else { early := append(early, one) }
       }
       AttributeFlush(ring, name) where ring == attributeRing => flush(name)
       Fenced(node, done, _) where done => noteFenced(node)
@@ -125,34 +136,44 @@ machine Attributes {
   // ---------------------------------------------------------------- updates
 
   on UpdateAttribute(id, update) {
-    updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)
-    if phase == Sharing { submit(id, updates[id]) }
+    let known = get(visible(), update.node)
+    let result =
+      if known == None then NotMember
+      else if size(known ?? {}) >= mostAttributes and update.name not in keys(known ?? {}) then TooMany
+      else if size(updates) >= mostPendingUpdates then Congested
+      else Updated
+    emit AttributeUpdated(id, result: result)
+    when result == Updated else "the update is refused"
+    updates[id] := PendingUpdate(update: update, since: incarnations[update.node])
+    if phase != Suspended { submit(id, updates[id]) }
   }
-  on WithdrawUpdate(id) { updates := updates - { id } }
+
+  /// The table as queries on this node see it: with its own undelivered updates.
+  fn visible(): map<Node, map<text, NodeAttribute>> = withUpdates(table, [p.update for _, p in updates])
 
   routine submit(id: int, p: PendingUpdate) {
     emit Announce(msg: AttributeSet(attributeRing, id: id, update: p.update, since: p.since))
   }
-  routine conclude(id: int, result: UpdateResult) {
-    updates := updates - { id }
-    emit AttributeUpdated(id, result: result)
+
+  routine deliver(one: DeliveredUpdate) {
+    let update = one.pending.update
+    if one.from == self { updates := updates - { one.id } }
+    // An update for another node is meant for the incarnation that its sender knew.
+    if update.node == one.from or get(incarnations, update.node) == Some(one.pending.since) {
+      apply(update)
+    }
   }
 
-  /// Applies a delivered update. `intended`: it is meant for the node's current incarnation. As in Pacemaker, the first update of a
-  /// name decides whether it is private, and all nodes share the name's dampening delay.
-  routine apply(update: AttributeUpdate, intended: bool): UpdateResult {
-    if not intended or update.node not in keys(table) { return NotMember }
+  /// As in Pacemaker, the first update of a name decides whether it is private, and all nodes share the name's dampening delay.
+  routine apply(update: AttributeUpdate) {
+    when update.node in keys(table) else "the node has left"
     let name = update.name
     let present = get(table[update.node], name)
-    if present == None and size(table[update.node]) >= mostAttributes { return TooMany }
+    when present != None or size(table[update.node]) < mostAttributes else "other nodes have filled the table meanwhile"
     let blank = NodeAttribute(current: None, written: None, private: update.private, dampen: 0s)
     let like = first([a[name] for _, a in table where name in keys(a)]) ?? blank
     var attribute = present ?? like with { current: None, written: None }
-    attribute.current := match update.assignment {
-      Assign(value) => Some(value)
-      Unset => None
-      KeepValue => attribute.current
-    }
+    attribute.current := assigned(attribute.current, update.assignment)
     let delay = update.dampen ?? like.dampen
     table[update.node][name] := attribute
     for n, attributes in table {
@@ -163,7 +184,6 @@ machine Attributes {
     } else {
       dampen(name, table[update.node][name])
     }
-    return Updated
   }
 
   // ---------------------------------------------------------------- dampening

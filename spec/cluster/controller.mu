@@ -16,6 +16,7 @@
 ///
 /// - `status-exchange`: rebuilds the status on a new ring.
 /// - `results`: records the results of operations and fencing.
+/// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
 /// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
 /// - `shutdown`: shuts a node down cleanly.
@@ -42,6 +43,7 @@
 /// - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
 /// - No resource is started without quorum: `withQuorum`, in `ClusterPart` and `FrozenProbe`.
 /// - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
+/// - Nothing healthy is stopped or fenced: `cluster/disruptions`, in `PairFaults` and cluster/models/ordinary-day.
 /// - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
 ///
 /// Vocabulary: a `Node` is a corosync node id, and a *host* is the index of a node in the CIB's node list. A `NodeHistory` is one node's
@@ -49,9 +51,9 @@
 
 use totem/types: Ring
 use policy/values: Value, merged, emptyContext, boolValue
-use cluster/outcomes: Job, AgentResult, Instance, NodeHistory, emptyHistory, nodeHistoryOf, withAgentResult
+use cluster/outcomes: Job, AgentResult, NodeHistory, emptyHistory, nodeHistoryOf, withAgentResult
 use cluster/attribute-values: AttributeValue
-use cluster/fencer: Request
+use cluster/fencer: Request, TargetRuns
 use cluster/migration: Route
 use cluster/peers: Absence, withNodeHistory
 use cluster/progress: StepIndex, noSteps
@@ -71,8 +73,6 @@ machine Controller {
     joining: duration = 20s
     /// How long a node without active resources waits for the ring to accept its shutdown request.
     parting: duration = 15s
-    /// Whether the runtime answers `CompareParameters`. If not, every change of parameters causes a restart.
-    reloads: bool = false
     /// The limit on probes and starts in flight per node, which must be equal on all members. It bounds how many of them an aborted
     /// transition has to wait for.
     window: int = 128
@@ -108,8 +108,8 @@ machine Controller {
     fenced: set<Node> = {}
     /// The transition has completed this node's shutdown.
     released: bool = false
-    /// For each node, the resources whose history the next complete transition erases and probes again.
-    cleanups: map<Node, set<text>> = {}
+    /// The nodes that this node's fencer may be rebooting, each with the sequence number of the ring on which it called the device.
+    rebooting: map<Node, int> = {}
     /// The latest transient attributes from `AttributesChanged`.
     attributes: map<Node, map<text, AttributeValue>> = {}
     /// Resources that a live migration may have left active on a node whose history does not show it (see `cluster/migration`).
@@ -134,10 +134,6 @@ machine Controller {
     routes: map<int, Route> = {}
     /// A migration may still arrive from an unclean node that this transition does not fence.
     exposed: bool = false
-    /// Members whose `CanReload` is outstanding, with the sequence number at which they were asked.
-    comparing: map<Node, SequenceNumber> = {}
-    /// The answers: for each member, the instances that can reload instead of restarting.
-    reloadable: map<Node, set<Instance>> = {}
     /// Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
     partial: bool = false
     /// The cluster is starting, and computes no transition until all nodes have joined or `StartupTimeout` is delivered.
@@ -207,6 +203,9 @@ machine Controller {
         reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])
         if from == self { fenced := fenced - { node } }
       }
+      RebootReported(theirs, node) where theirs == ring => answerReboot(node, from)
+      StillRunning(theirs, fencer) where theirs == ring and fencer == self => emit TargetRuns(node: from)
+      RebootOver(node) where from in keys(reports) => endReboot(node, from)
       NodelistReport(snapshot) => emit NodelistShared(snapshot, from: from)
       _ => ignore "the message is for another machine, or its sender's report will cover it"
     }
@@ -223,10 +222,9 @@ machine Controller {
         reports[from].quorate := now
         updateQuorum()
       }
-      CanReload(asked, instances) where get(comparing, from) == Some(asked) => {
-        comparing := comparing - { from }
-        reloadable[from] := instances
-      }
+      RebootReported(theirs, node) where theirs == ring => answerReboot(node, from)
+      StillRunning(theirs, fencer) where theirs == ring and fencer == self => emit TargetRuns(node: from)
+      RebootOver(node) where from in keys(reports) => endReboot(node, from)
       ClockTick(now) => {
         replica.cluster.cib.now := now
         if index.flying == {} { abortTransition("time has advanced, so failures may have expired") }
@@ -248,6 +246,8 @@ machine Controller {
   }
 
   include cluster/controller/results
+
+  include cluster/controller/reboots
 
   /// Multicasts the time, so that all members expire failures at the same point of the order.
   on Clock(now) {

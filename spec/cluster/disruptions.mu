@@ -106,9 +106,7 @@ fn correct(inout history: History, truth: Condition, configured: text) {
   if recordedRole(history.entries) != Some(truth.role) or failures != [] and not truth.hasFailed {
     history.entries := append(if truth.hasFailed then failures else [], entryFor(truth.role))
   }
-  if truth.definition == configured and truth.role != Inactive {
-    history.entries := [o with { parameters: Same } for o in history.entries]
-  }
+  if truth.definition == configured and truth.role != Inactive { history.changedSinceStart := None }
 }
 
 /// Corrects the histories and fail counts of an online node.

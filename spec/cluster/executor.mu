@@ -8,8 +8,9 @@
 /// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
 
 use cluster/controller: ReadyToExit
-use cluster/messages: Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited, SettlingRequested
-use cluster/outcomes: Job, AgentResult, Instance, failed, sameResource
+use cluster/messages: Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited, SettlingRequested,
+  CompareParameters, ParametersCompared
+use cluster/outcomes: Job, AgentResult, Instance, cancelsMonitors, comparisons, failed, sameResource
 use cluster/recovery: RecoveryHint, settlingStopsDue, recoveryHintsOn
 
 /// Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
@@ -51,14 +52,21 @@ machine Executor {
 
   on HintSupplied(job, notice) { notices[job] := notice }
 
-  /// A non-recurring action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
-  on Execute(job, action) {
+  /// A comparison of parameters calls no agent, so it does not wait for other operations.
+  on Execute(job) {
+    if job.task == "compare" {
+      emit CompareParameters(job)
+      return
+    }
     if job.interval > 0 {
       recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))
-    } else if action >= 0 and job.task not in { "notify", "reload-agent" } {
+    } else if cancelsMonitors(job) {
       cancelRecurring(jobsOfInstance(recurring, job))
     }
     run(job)
+  }
+  on ParametersCompared(job, change) {
+    emit Finished(job, ending: AgentResult(status: 0, code: size(before(comparisons, change)), at: 0))
   }
   on CancelRecurring(job) {
     cancelRecurring([j for j in jobsOfInstance(recurring, job) where j.interval == job.interval])

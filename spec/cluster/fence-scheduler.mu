@@ -37,6 +37,10 @@ machine FenceScheduler {
     ordered: map<Node, Request> = {}
     /// The fencing in progress, by target.
     rotations: map<Node, Rotation> = {}
+    /// For each target, a member that was already rebooting it when this ring formed.
+    underWay: map<Node, Node> = {}
+    /// The targets that this node has fenced on this ring, until that result is delivered.
+    undelivered: set<Node> = {}
   }
   timer retry(node: Node) = config.pause
 
@@ -46,13 +50,16 @@ machine FenceScheduler {
     needed := {}
     ordered := {}
     rotations := {}
+    underWay := {}
+    undelivered := {}
     joined := members
   }
 
   /// The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
-  /// member unfences itself, as disk reservations require.
+  /// member unfences itself, as disk reservations require. A member that is already rebooting the target comes first.
   fn fencersOf(node: Node, action: text): list<Node> =
-    if action == "on" and node in joined then [node] else toList(joined - { node }) + toList(joined & { node })
+    if action == "on" and node in joined then [node]
+    else [n for n in joined by n == node, get(underWay, node) != Some(n), n]
 
   on FencingNeeded(requests) {
     needed := requests
@@ -100,17 +107,22 @@ machine FenceScheduler {
   routine takeTurn(node: Node, delay: int) {
     let rotation = rotations[node]
     when rotation.fencers[0] == self else "another member has its turn"
+    when node not in undelivered else "the target has just been fenced, and that result will end the request"
     emit FencingWanted(node, request: rotation.request with { delay: delay, succeeded: rotation.succeeded })
   }
   on retry(node) { takeTurn(node, 0) }
 
   on FencingOver(node, action, done, succeeded) {
+    if done and action != "on" { undelivered := undelivered + { node } }
     emit Announce(
       msg: if action == "on" then Unfenced(node, done: done) else Fenced(node, done: done, succeeded: succeeded)
     )
   }
 
   on Announced(msg, from) {
+    if msg is Fenced(node, done, _) and done and from == self {
+      undelivered := undelivered - { node }
+    }
     match msg {
       Fenced(node, done, succeeded) where not done => passOn(node, from, succeeded)
       Fenced(node, _, _) where node in keys(ordered) => {
@@ -121,6 +133,7 @@ machine FenceScheduler {
       StateReport(ring, report) where Some(ring) == formed => {
         emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
         incarnations[from] := report.since
+        underWay := underWay + { target: from for target in keys(report.rebooting) }
       }
       _ => ignore "the message is for another machine"
     }

@@ -4,7 +4,7 @@
 /// After `FencingWanted` and any delay, the fencer obtains the target's topology (`QueryTopology`), and makes the calls of the lowest
 /// level one at a time (`CallFenceAgent`, `FenceAgentResult`). If a level fails, it tries the next, and finally the target's watchdog.
 /// It reports the result in `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt
-/// is repeated if it is still wanted.
+/// is repeated if it is still wanted. A reboot avoids that, by keeping the target free of resources (see `cluster/controller/reboots`).
 ///
 /// `FencerLevels` (cluster/models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and
 /// that levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check
@@ -30,6 +30,11 @@ signal Reappeared(node: Node)
 /// The devices have switched off a node that had returned during the attempt. That is no proof of fencing, but the node is probably
 /// down.
 signal SwitchedOffLate(node: Node)
+/// A device has been called to reboot the node. Until `RebootSettled`, the controller starts nothing on a new incarnation of that node.
+signal RebootBegan(node: Node)
+signal RebootSettled(node: Node)
+/// From the controller: the node has answered since the device reported its reboot.
+signal TargetRuns(node: Node)
 /// An attempt was abandoned after these devices had switched off their power supplies of the node.
 signal LeftSwitchedOff(node: Node, devices: set<text>)
 /// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
@@ -53,7 +58,16 @@ const selfReset: Call = Call(device: "#watchdog", action: "reboot", required: tr
 /// - `fallbacks`: the levels that have not been tried.
 /// - `void`: the target may have run resources since the attempt began, so a success proves nothing.
 /// - `revivable`: `Rejoined` may clear `void`. This is false once the target has restarted, or if a device provides unfencing.
-type Attempt = { request: Request, calls: list<Call>, fallbacks: list<list<Call>>, void: bool, revivable: bool }
+/// - `held`: the call in progress is a reboot, and the target has since shared rings only with nodes that knew of it. Even if the attempt
+///   is void, the target has then started nothing since that reboot.
+type Attempt = {
+  request: Request,
+  calls: list<Call>,
+  fallbacks: list<list<Call>>,
+  void: bool,
+  revivable: bool,
+  held: bool
+}
 
 machine Fencer {
   state {
@@ -63,6 +77,8 @@ machine Fencer {
     wanted: map<Node, Request> = {}
     /// The attempts in progress, by target. They outlast rings, because fencing a member causes a new ring.
     attempts: map<Node, Attempt> = {}
+    /// Held members whose reboot a device has reported, with the calls that succeeded. Each will either answer or be lost.
+    rebooted: map<Node, set<Call>> = {}
     /// The nodes from the last `SelfFencing`.
     selfFencing: set<Node> = {}
   }
@@ -75,8 +91,26 @@ machine Fencer {
     for node in keys(attempts) {
       // The target is a member, or may have been in a partition with the nodes that have joined.
       if node in members or not members subset currentMembers { attempts[node].void := true }
+      if not members - { node } subset currentMembers { release(node) }
     }
+    for node, calls in rebooted {
+      if node not in members and members subset currentMembers {
+        emit FencingOver(node, action: "reboot", done: true, succeeded: calls)
+      }
+      emit RebootSettled(node)
+    }
+    rebooted := {}
     currentMembers := members
+  }
+
+  routine release(node: Node) {
+    if attempts[node].held { emit RebootSettled(node) }
+    attempts[node].held := false
+  }
+  on TargetRuns(node) {
+    when node in rebooted else "no reboot awaits confirmation"
+    rebooted := rebooted - { node }
+    emit RebootSettled(node)
   }
 
   /// If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
@@ -92,6 +126,7 @@ machine Fencer {
   on Reappeared(node) {
     when node in keys(attempts) else "this node is not fencing the target"
     attempts[node].void := true
+    release(node)
   }
 
   on FencingWanted(node, request) {
@@ -123,8 +158,11 @@ machine Fencer {
       calls: [],
       fallbacks: levels,
       void: false,
-      revivable: no d in topology.devices: d.unfences
+      revivable: no d in topology.devices: d.unfences,
+      held: false
     )
+    if node in rebooted { emit RebootSettled(node) }
+    rebooted := rebooted - { node }
     nextLevel(node)
   }
 
@@ -165,21 +203,28 @@ machine Fencer {
     match first(calls) {
       None => finish(node, true)
       Some(c) where c.device in request.barred => emit FenceAgentResult(device: c.device, node: node, done: false)
-      Some(c) => emit CallFenceAgent(
-        device: c.device,
-        node: node,
-        name: request.name,
-        action: c.action,
-        timeout: request.timeout
-      )
+      Some(c) => {
+        attempts[node].held := c.action == "reboot" and attempts[node].revivable and not attempts[node].void
+        if attempts[node].held { emit RebootBegan(node) }
+        emit CallFenceAgent(
+          device: c.device,
+          node: node,
+          name: request.name,
+          action: c.action,
+          timeout: request.timeout
+        )
+      }
     }
   }
 
   on FenceAgentResult(device, node, done) {
     when node in keys(attempts) and attempts[node].calls[0].device == device
       else "no call of this device is in progress"
+    if done {
+      attempts[node].request.succeeded := attempts[node].request.succeeded + { attempts[node].calls[0] }
+    }
+    settleReboot(node, done)
     let attempt = attempts[node]
-    if done { attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] } }
     let last = attempt.calls[0].required and no c in drop(attempt.calls, 1): c.required
     if done and last and attempt.void and attempt.request.action != "on" {
       emit SwitchedOffLate(node)
@@ -190,6 +235,19 @@ machine Fencer {
     } else {
       nextLevel(node)
     }
+  }
+
+  /// After the result of a call. The reboot of a held target counts as its fencing, at once if the target has left again. A target that
+  /// is still a member stays held, because it may have been rebooted before or after it rejoined.
+  routine settleReboot(node: Node, done: bool) {
+    let late = done and attempts[node].held and attempts[node].void
+    if late and node in currentMembers {
+      rebooted[node] := attempts[node].request.succeeded
+      attempts[node].held := false
+    } else if late {
+      attempts[node].void := false
+    }
+    release(node)
   }
 
   /// Ends a void attempt in the middle of a level. Power supplies that it has switched off stay off, as after a failed level: another

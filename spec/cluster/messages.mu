@@ -4,11 +4,12 @@
 /// Those from `FirstCib` onwards connect the machines of one node. `cluster/controller` describes a normal run.
 
 use totem/types: Ring
-use policy/cib: Cib
+use policy/cib: Cib, ParameterChange
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
 use policy/values: Value
-use cluster/outcomes: Job, AgentResult, Instance, NodeHistory
+use cluster/outcomes: Job, AgentResult, NodeHistory
+use cluster/cleanup: CleanupRequest
 use cluster/edits: Edit, EditLog
 use cluster/fence-events: FenceEvent
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
@@ -55,7 +56,7 @@ type Grant = { place: SequenceNumber, standby: bool, leased: bool }
 /// - `panics`: the sender's cluster has had quorum at some time, which `no-quorum-policy=fence` requires before it takes effect.
 /// - `now`: the cluster time known to the sender, in seconds.
 /// - `own`: the sender's resource history and fail counts.
-/// - `cleanups`: resources on the sender whose cleanup is still to be done.
+/// - `rebooting`: the nodes for which the sender has called a device to reboot them, and the ring of each call (see `controller/reboots`).
 /// - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
 /// - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
 type MemberStatus as "Report" = {
@@ -66,7 +67,7 @@ type MemberStatus as "Report" = {
   panics: bool,
   now: int,
   own: NodeHistory,
-  cleanups: set<text>,
+  rebooting: map<Node, int>,
   unprobed: set<Job>,
   absences: map<Node, Absence>,
   seen: map<Node, int>
@@ -85,10 +86,10 @@ type ClusterRequest as "Order" =
   | SetTicket(ticket: text, granted: bool, standby: bool)
   // Grants a ticket for a limited time, or renews such a grant.
   | LeaseTicket(ticket: text, validFor: duration, standby: bool)
-  // Clears a resource's fail counts and history on all online nodes, so that it is probed again.
-  | CleanUp(resource: text)
-  // The same on one node.
-  | CleanUpOn(resource: text, node: Node)
+  // Clears failures on online nodes, and probes the resources again.
+  | CleanUp(cleanup: CleanupRequest)
+  // Records a failure of a resource on a node, as `crm_resource --fail` does.
+  | FailResource(resource: text, node: Node)
   // The operator confirms that the node is powered off, as with `stonith_admin --confirm`.
   | ConfirmFenced(node: Node)
   // Fences a node. `action` is reboot or off.
@@ -104,8 +105,9 @@ type ControllerMessage as "CibWord" =
   // Replication (`cluster/replication`).
   // The digest of the sender's CIB text, sent before `RevisionOffer`.
   | HasDigest(ring: Ring, digest: text)
-  // The sender's revision, on a new ring. `served`: the sender has been in a quorate ring since it started.
-  | RevisionOffer as "Offers"(ring: Ring, revision: Revision, served: bool)
+  // The sender's revision, on a new ring. `served`: the sender has been in a quorate ring since it started. `protocol` is the
+  // newest version of this protocol that the sender has (see `cluster/versions`).
+  | RevisionOffer as "Offers"(ring: Ring, revision: Revision, served: bool, protocol: int)
   // The whole configuration, from the member with the newest revision.
   | CibSync as "Hands"(ring: Ring, configuration: Configuration)
   // The revisions that lost a conflict and that the sender preserves for the operator.
@@ -160,14 +162,18 @@ type ControllerMessage as "CibWord" =
   | StateReport as "Brings"(ring: Ring, report: MemberStatus)
   // Sent before `StateReport`: resources that an interrupted live migration may have left active (see `cluster/migration`).
   | InDoubt(ring: Ring, resources: set<text>)
-  // The instances on the sender that can reload instead of restarting. It answers the comparison that began at `place`.
-  | CanReload(place: SequenceNumber, instances: set<Instance>)
   // The sender's quorum has changed since its report.
   | HasQuorum(now: bool)
   // The result of an operation on the sender.
   | OperationResult as "Ran"(job: Job, ending: AgentResult)
   // The result of the sender's attempt to fence `node`. `succeeded` lists the device calls that need not be repeated.
   | Fenced(node: Node, done: bool, succeeded: set<Call>)
+  // A device has reported to the sender that it has rebooted `node`, which is a member (see `controller/reboots`).
+  | RebootReported(ring: Ring, node: Node)
+  // The answer to `fencer`: the sender is still running.
+  | StillRunning(ring: Ring, fencer: Node)
+  // The sender's call to reboot `node` can no longer affect it.
+  | RebootOver(node: Node)
   // The result of the sender's attempt to unfence `node`.
   | Unfenced(node: Node, done: bool)
   // The time in seconds, from the member with the lowest id. The scheduler never reads a local clock.
@@ -190,10 +196,10 @@ signal SettlingRequested as "Settles"(job: Job)
 /// At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
 /// other parameters than the stored CIB has.
 signal Inherited(probes: map<Job, bool>)
-/// Asks which of these instances differ from the CIB only in parameters that their agents can reload.
-signal CompareParameters(place: SequenceNumber, instances: set<Instance>)
-/// The answer to `CompareParameters`.
-signal ParametersCompared(place: SequenceNumber, reloadable: set<Instance>)
+/// Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
+signal CompareParameters(job: Job)
+/// The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`.
+signal ParametersCompared(job: Job, change: ParameterChange)
 /// Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
 /// unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
 signal SubmitRequest as "Ask"(id: int, order: ClusterRequest)
@@ -235,9 +241,10 @@ signal FencingOrdered(node: Node, request: Request, origin: Node)
 /// To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
 signal Departing(vacant: bool)
 /// To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
-/// was computed from, at sequence number `place`, since the configuration may change again in the same step.
-signal Planned(transition: Transition, host: int, cluster: Cluster, place: SequenceNumber)
-/// To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
+/// was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
+/// to a later transition.
+signal Planned(transition: Transition, host: int, cluster: Cluster, place: SequenceNumber, deferred: set<int>)
+/// To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
 signal Execute(job: Job, action: int)
 signal CancelRecurring(job: Job)
 /// From the executor: the result of an operation.

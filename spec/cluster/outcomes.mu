@@ -1,15 +1,26 @@
 /// A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
 ///
-/// The numbers are Pacemaker's. Execution status -1 is pending, 0 done, and 7 not installed. Exit code 0 is success, 5 not installed,
-/// 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `OpHistoryEntry` with `isLastFailure` set is
-/// the record of the last failure, and one whose `parameters` are `Restarting` has outdated parameters.
+/// The `History` of a resource on a node holds, oldest first:
+///
+/// - its last action: the latest completed probe, start, stop, promotion, demotion or half of a migration;
+/// - its last failure, which is a copy of the failed operation with `isLastFailure` set;
+/// - the latest result of each recurring monitor, for exactly as long as the executor repeats that monitor;
+/// - the operations in flight, as pending entries.
+///
+/// It also names the agent that the resource was started with. The parameters of that start may be secret, so they stay with the
+/// node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
+/// or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began.
+///
+/// The numbers are Pacemaker's. Execution status -1 is pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
+/// installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
 
-use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry
+use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry, ParameterChange
 use policy/scores: infinity, plus
 use policy/state: ActionKey
 use policy/values: NameValueSet, Value
 
-/// A resource operation. `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
+/// A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
+/// `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
 /// milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
 type Job = {
   name: text,
@@ -57,11 +68,16 @@ fn isConfigured(job: Job, cib: Cib): bool =
 
 /// Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
 /// counts as its healthy form.
-fn failed(job: Job, ending: AgentResult): bool {
-  let code = if ending.code == 190 then 0 else if ending.code == 191 then 8 else ending.code
-  let answered = isProbe(job) and (code == 0 or code == 7 or code == 8)
-  return ending.status != 0 or code != job.expected and not answered
+fn failed(job: Job, ending: AgentResult): bool =
+  isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
+fn isFailure(task: text, interval: int, expected: int, status: int, given: int): bool {
+  let code = if given == 190 then 0 else if given == 191 then 8 else given
+  let answered = task == "monitor" and interval == 0 and (code == 0 or code == 7 or code == 8)
+  return status != 0 or code != expected and not answered
 }
+
+/// The exit codes of `compare`.
+const comparisons: list<ParameterChange> = [Same, Restarting, Reloadable]
 
 fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEntry =
   OpHistoryEntry(
@@ -78,10 +94,21 @@ fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEn
     parameters: Same
   )
 
-/// Whether a result of `job` replaces this entry. A history keeps the last non-recurring operation, the last result of each recurring
-/// operation, and the last failure.
-fn replaces(o: OpHistoryEntry, job: Job): bool =
-  not o.isLastFailure and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
+/// Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
+fn isAction(task: text): bool = task not in { "notify", "reload-agent", "compare", "asyncmon" }
+fn isActionEntry(o: OpHistoryEntry): bool = o.interval == 0 and not o.isLastFailure and isAction(o.task)
+fn isMonitorEntry(o: OpHistoryEntry): bool = o.interval > 0 and not o.isLastFailure
+
+fn lastAction(entries: list<OpHistoryEntry>): OpHistoryEntry? =
+  last([o for o in entries where isActionEntry(o) and o.status != -1])
+
+/// Whether an entry is the pending one of this operation, or the latest result of this monitor.
+fn tracks(o: OpHistoryEntry, job: Job): bool =
+  o.task == job.task and o.interval == job.interval and (o.status == -1 or isMonitorEntry(o))
+
+/// Whether an entry shows a failure, as `failed` does for a result.
+fn showsFailure(o: OpHistoryEntry): bool =
+  o.status not in { -1, 1 } and isFailure(o.task, o.interval, o.expected, o.status, o.code)
 
 /// Sorts histories that were read from a file.
 fn sorted(own: NodeHistory): NodeHistory = own with { histories: [h for h in own.histories by h.name] }
@@ -107,22 +134,28 @@ fn historyIndexOf(histories: list<History>, job: Job, behind: int): int {
   return -1
 }
 
-/// Replaces the entries in the job's history. Among the instances of a resource, the most recently written comes last.
-fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<OpHistoryEntry>): NodeHistory {
+/// The job's history, which is empty if there is none.
+fn historyOf(own: NodeHistory, job: Job): History {
+  let at = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
+  return
+    if at < 0
+      then History(
+        name: job.name,
+        number: job.number,
+        class: job.class,
+        provider: job.provider,
+        type: job.type,
+        entries: []
+      )
+    else own.histories[at]
+}
+fn outcomesOf(own: NodeHistory, job: Job): list<OpHistoryEntry> = historyOf(own, job).entries
+
+/// Replaces the job's history. Among the instances of a resource, the most recently written comes last.
+fn withHistory(own: NodeHistory, job: Job, now: History): NodeHistory {
   var histories = own.histories
   let behind = upperBoundOf(histories, job.name)
   let at = historyIndexOf(histories, job, behind)
-  let mine = History(
-    name: job.name,
-    number: job.number,
-    class: job.class,
-    provider: job.provider,
-    type: job.type,
-    entries: outcomes
-  )
-  // A job names the agent that is configured now, but an active resource keeps its old agent until it is stopped.
-  let running = at >= 0 and job.task != "start" and mayRun(outcomes) and mayRun(histories[at].entries)
-  let now = if running then histories[at] with { entries: outcomes } else mine
   if at < 0 {
     return own with { histories: append(take(histories, behind), now) + drop(histories, behind) }
   }
@@ -130,98 +163,112 @@ fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<OpHistoryEntry>): Nod
   histories[behind - 1] := now
   return own with { histories: histories }
 }
+fn withOutcomes(own: NodeHistory, job: Job, outcomes: list<OpHistoryEntry>): NodeHistory =
+  withHistory(own, job, historyOf(own, job) with { entries: outcomes })
 
-fn outcomesOf(own: NodeHistory, job: Job): list<OpHistoryEntry> {
-  let at = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
-  return if at < 0 then [] else own.histories[at].entries
-}
+/// From now on the history is about the agent and parameters of this job.
+fn asDefinedBy(history: History, job: Job): History =
+  history with { class: job.class, provider: job.provider, type: job.type, changedSinceStart: None }
 
-/// Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
-/// until its resource is stopped counts as one failure.
-fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool {
-  let outcomes = outcomesOf(own, job)
-  return match first([o for o in outcomes where replaces(o, job)]) {
-    Some(before) => before.status == -1 or failed(job, ending)
-    None => failed(job, ending) and no o in outcomes: o.isLastFailure
+// ---------------------------------------------------------------- recording operations
+
+/// Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
+fn cancelsMonitors(job: Job): bool = job.interval == 0 and isAction(job.task)
+
+/// Records an operation as pending. Notifications are not recorded.
+fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
+  if job.task == "notify" { return own }
+  var history = historyOf(own, job)
+  if job.task in { "start", "migrate_from" } or not mayRun(history.entries) {
+    history := asDefinedBy(history, job)
   }
+  let kept = [
+    o
+    for o in history.entries
+    where not tracks(o, job)
+      and not (cancelsMonitors(job) and (isMonitorEntry(o) or isActionEntry(o) and o.status == -1))
+  ]
+  return withHistory(own, job, history with { entries: append(kept, outcome(job, -1, -1, 0, false)) })
 }
 
-/// Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
-fn withInheritedMark(own: NodeHistory, job: Job, now: OpHistoryEntry): OpHistoryEntry {
-  let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
-  if job.interval > 0
-    or job.task == "stop" and now.code == 0
-    or job.task == "start" and now.status == -1
-    or not mayRun(before) {
-    return now
-  }
-  return withOutdatedMark(now)
-}
-
-/// Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
-/// recorded as a start, which leaves the same role.
-fn withOutdatedMark(o: OpHistoryEntry): OpHistoryEntry =
-  o with {
-    parameters: Restarting,
-    task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
-  }
-
-fn cancelsMonitors(job: Job): bool = job.task in { "stop", "demote", "migrate_to" }
-
-/// Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
-fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory =
-  if job.task == "notify" then own
-  else if job.task == "reload-agent"
-    then withOutcomes(own, job, append(outcomesOf(own, job), outcome(job, -1, -1, 0, false)))
-  else withOutcomes(
-    own,
-    job,
-    append(
-      [o for o in outcomesOf(own, job) where not replaces(o, job) and (not cancelsMonitors(job) or o.status != -1)],
-      withInheritedMark(own, job, pendingEntry(own, job))
-    )
-  )
-
-/// The entry of a pending operation. A stop that follows a failed demotion says so, by 8 (running promoted) in place of its expected code.
-fn pendingEntry(own: NodeHistory, job: Job): OpHistoryEntry {
-  let entry = outcome(job, -1, -1, 0, false)
-  return if job.task == "stop" and mayStillBePromoted(outcomesOf(own, job)) then entry with { expected: 8 } else entry
-}
-
-/// Whether the last demotion has failed, and no stop has ended since.
-fn mayStillBePromoted(outcomes: list<OpHistoryEntry>): bool =
-  exists o in outcomes:
-    not o.isLastFailure
-      and if o.status == -1 then o.task == "stop" and o.expected == 8
-      else o.task == "demote" and (o.status != 0 or o.code != 0)
+/// Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
+/// way therefore counts as one failure, and its recovery is reported.
+fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool =
+  exists o in outcomesOf(own, job): tracks(o, job) and (o.status != ending.status or o.code != ending.code)
 
 /// Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
 /// does.
 fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool): NodeHistory {
-  if job.task == "notify" { return own }
-  if job.task == "reload-agent" { return withReloadResult(own, job, ending) }
-  // A later action is queued behind this one, and may have cancelled it. That action stays pending.
-  let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
-  if queued != [] { return own }
-  let result = withInheritedMark(own, job, outcome(job, ending.status, ending.code, ending.at, false))
-  let now = withRoute(result, outcomesOf(own, job))
-  // Being stopped under the old parameters proves nothing about the new ones. Dropping the history causes another probe.
-  if isProbe(job) and now.parameters == Restarting and not mayRun([now]) {
+  var history = historyOf(own, job)
+  let begun = first([o for o in history.entries where tracks(o, job)])
+  let overtaken =
+    begun == None and cancelsMonitors(job) and exists o in history.entries: isActionEntry(o) and o.status == -1
+  // An urgent stop may be queued behind this action. It stays pending, and its result will count instead.
+  if job.task == "notify" or overtaken { return own }
+  history.entries := [o for o in history.entries where not tracks(o, job)]
+  let result = completing(begun, outcome(job, ending.status, ending.code, ending.at, false))
+  if job.task in { "compare", "reload-agent" } {
+    return if begun == None then own else withHistory(own, job, withParametersSettled(history, result))
+  }
+  if isProbe(job) and provesNothing(history, result) {
     return own with { histories: [h for h in own.histories where h.name != job.name or h.number != job.number] }
   }
-  let others = [o for o in outcomesOf(own, job) where not replaces(o, job)]
-  if not failed(job, ending) {
-    // A stop removes the entries of recurring monitors.
-    return withOutcomes(
-      own,
-      job,
-      append([o for o in others where job.task != "stop" or o.interval == 0 or o.isLastFailure], now)
+  if failed(job, ending) {
+    history.entries := append(
+      [o for o in history.entries where not o.isLastFailure],
+      result with { isLastFailure: true }
     )
+    history.cleanedUp := false
   }
-  let past = [o for o in others where not o.isLastFailure]
-  let failure = result with { isLastFailure: true }
-  let seen = withOutcomes(own, job, if job.interval == 0 then past + [failure, now] else append(past, failure))
-  return withFailureCounted(seen, job, ending, job.task == "stop" or job.task == "start" and fatal)
+  if cancelsMonitors(job) {
+    recordAction(history, job, result)
+  } else if job.interval > 0 and begun != None {
+    // Without an entry, the monitor was cancelled while its result was being multicast.
+    history.entries := append(history.entries, result)
+  }
+  if history.entries == [] { return own }
+  let now = withHistory(own, job, history)
+  return
+    if failed(job, ending)
+      then withFailureCounted(now, job, ending, job.task == "stop" or job.task == "start" and fatal)
+    else now
+}
+
+/// Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
+fn recordAction(inout history: History, job: Job, result: OpHistoryEntry) {
+  let others = [o for o in history.entries where not isActionEntry(o) and (o.status == -1 or not isMonitorEntry(o))]
+  history.entries := append(others, result with { parameters: Same })
+  history.cleanedUp := false
+  if not mayRun(history.entries) { history := asDefinedBy(history, job) }
+}
+
+/// A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
+/// its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
+fn completing(begun: OpHistoryEntry?, result: OpHistoryEntry): OpHistoryEntry = match begun {
+  None => result
+  Some(o) =>
+    result with {
+      parameters: o.parameters,
+      source: o.source,
+      target: o.target,
+      changed: if o.target == None then result.changed else None
+    }
+}
+
+/// Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
+/// parameters, so the history is dropped, and the scheduler probes again.
+fn provesNothing(history: History, result: OpHistoryEntry): bool =
+  history.changedSinceStart != None
+    and (not mayRun([result]) or history.cleanedUp and result.status == 0 and result.code in { 2, 6 })
+
+/// Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
+fn withParametersSettled(inout history: History, result: OpHistoryEntry) {
+  if result.parameters != Same or history.changedSinceStart == None { return }
+  let change =
+    if result.task == "compare" and result.code in indices(comparisons) then comparisons[result.code]
+    else if showsFailure(result) then Restarting
+    else Same
+  history.changedSinceStart := if change == Same then None else Some(change)
 }
 
 /// Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
@@ -243,49 +290,34 @@ fn withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: bo
 fn isOf(f: FailCountEntry, job: Job): bool =
   f.name == job.name and f.number == job.number and f.task == job.task and f.interval == job.interval
 
-/// Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
-/// the reload succeeded and they have not changed again since it began.
-fn withReloadResult(own: NodeHistory, job: Job, ending: AgentResult): NodeHistory {
-  let all = outcomesOf(own, job)
-  let current = not failed(job, ending) and exists o in all: o.task == job.task and o.parameters == Same
-  return withOutcomes(
-    own,
-    job,
-    [
-      if current and o.interval == 0 and not o.isLastFailure then o with { parameters: Same } else o
-      for o in all
-      where o.task != job.task
-    ]
-  )
-}
-
-/// Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
-/// halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
-fn withRoute(
-  now: OpHistoryEntry,
-  outcomes: list<OpHistoryEntry>
-): OpHistoryEntry = match first(
-  [o for o in outcomes where o.status == -1 and o.task == now.task and o.target != None]
-) {
-  Some(pending) => now with { source: pending.source, target: pending.target, changed: None }
-  None => now
-}
-
 /// Clears a resource's fail counts and its record of the last failure.
 fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
   own with {
     failures: [f for f in own.failures where f.name != name],
-    histories: [
-      if h.name == name then h with { entries: [o for o in h.entries where not o.isLastFailure] } else h
-      for h in own.histories
+    histories: [if h.name == name then withoutFailures(h) else h for h in own.histories]
+  }
+/// A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
+fn withoutFailures(h: History): History =
+  h with {
+    entries: [
+      if isMonitorEntry(o) and showsFailure(o) then o with { status: 1, code: -1, changed: None } else o
+      for o in h.entries
+      where not o.isLastFailure
     ]
   }
 
-/// Marks the histories of these resources as having outdated parameters.
+/// Records that the definitions of these resources have changed. Those that may be active have to be compared again.
 fn withOutdatedParameters(own: NodeHistory, names: set<text>): NodeHistory =
   own with {
     histories: [
-      if h.name in names then h with { entries: [withOutdatedMark(o) for o in h.entries] } else h
+      if h.name not in names then h
+      else h with {
+        changedSinceStart: if mayRun(h.entries) then Some(Unrecorded) else None,
+        entries: [
+          if isActionEntry(o) and o.status != -1 then o else o with { parameters: Restarting }
+          for o in h.entries
+        ]
+      }
       for h in own.histories
     ]
   }
@@ -297,45 +329,12 @@ fn withoutHistory(own: NodeHistory, name: text): NodeHistory =
     histories: [h for h in own.histories where h.name != name]
   }
 
-/// Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
-fn afterCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib): NodeHistory =
-  withHistoriesErased(own, names, keptByCleanup(own, names, pinned, cib))
-/// The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
-/// since no probe would find them, and those that are running and `pinned`, which means under a ticket's `loss-policy=fence`.
-fn keptByCleanup(own: NodeHistory, names: set<text>, pinned: set<text>, cib: Cib): set<Instance> =
-  {
-    Instance(name: h.name, number: h.number)
-    for h in own.histories
-    where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.entries))
-  }
-/// Deletes the fail counts of these resources, and their histories except for the `kept` instances.
-fn withHistoriesErased(own: NodeHistory, names: set<text>, kept: set<Instance>): NodeHistory =
-  own with {
-    failures: [f for f in own.failures where f.name not in names],
-    histories: [
-      if h.name in names then stopAgain(h) else h
-      for h in own.histories
-      where h.name not in names or Instance(name: h.name, number: h.number) in kept
-    ]
-  }
-/// Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
-fn stopAgain(h: History): History =
-  h with {
-    entries: [
-      if o.task == "stop" then o with { task: "start", status: 0, code: 0 } else o
-      for o in h.entries
-      where not o.isLastFailure
-    ]
-  }
+fn hasConfiguredAgent(h: History, cib: Cib): bool =
+  exists r in cib.resources: r.name == h.name and r.class == h.class and r.provider == h.provider and r.type == h.type
+
 /// Whether the resource may be active with an agent or parameters that the CIB no longer has.
-fn isObsolete(h: History, cib: Cib): bool {
-  let configured =
-    exists r in cib.resources: r.name == h.name and r.class == h.class and r.provider == h.provider and r.type == h.type
-  return
-    mayRun(h.entries)
-      and exists o in h.entries:
-        o.interval == 0 and not o.isLastFailure and (not configured or o.parameters == Restarting)
-}
+fn isObsolete(h: History, cib: Cib): bool =
+  mayRun(h.entries) and (h.changedSinceStart != None or not hasConfiguredAgent(h, cib))
 
 /// Removes the entries of a cancelled recurring operation.
 fn withoutMonitor(own: NodeHistory, job: Job): NodeHistory =
@@ -363,16 +362,7 @@ const valueOne: Value = Value(
   thousandths: Some(1_000)
 )
 
-/// Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
-fn runs(
-  outcomes: list<OpHistoryEntry>
-): bool = match last([o for o in outcomes where not o.isLastFailure and o.interval == 0]) {
-  None => false
-  Some(o) =>
-    if o.status != 0 then o.task != "monitor" and o.task != "start"
-    else if o.task == "monitor" then o.code == 0 or o.code == 8
-    else o.task != "stop" or o.code != 0
-}
+// ---------------------------------------------------------------- reading a history
 
 /// Whether an online node has a pending operation.
 fn busy(node: NodeEntry): bool = match node.nodeState {
@@ -380,12 +370,48 @@ fn busy(node: NodeEntry): bool = match node.nodeState {
   None => false
 }
 
-/// Whether the resource is running, or a failed or pending operation may have left it running.
-fn mayRun(
-  outcomes: list<OpHistoryEntry>
-): bool = match last([o for o in outcomes where not o.isLastFailure and o.interval == 0]) {
-  None => outcomes != []
-  Some(o) =>
-    o.status != 7
-      and not (o.status == 0 and (o.task == "stop" and o.code == 0 or o.task == "monitor" and o.code in { 5, 7 }))
+/// Whether a recurring monitor has found the resource running, as after a start by hand.
+fn isSeenRunning(entries: list<OpHistoryEntry>): bool =
+  exists o in entries: isMonitorEntry(o) and o.status == 0 and o.code in { 0, 8 }
+
+/// Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
+fn runs(entries: list<OpHistoryEntry>): bool =
+  isSeenRunning(entries)
+    or match last([o for o in entries where isActionEntry(o) and (o.status != -1 or o.task != "monitor")]) {
+      None => false
+      Some(o) =>
+        if o.status != 0 then o.task != "monitor" and o.task != "start"
+        else if o.task == "monitor" then o.code == 0 or o.code == 8
+        else o.task != "stop" or o.code != 0
+    }
+
+/// Whether the resource is running, or a failed or pending action may have left it running.
+fn mayRun(entries: list<OpHistoryEntry>): bool =
+  isSeenRunning(entries)
+    or match last([o for o in entries where isActionEntry(o)]) {
+      None => entries != []
+      Some(o) =>
+        o.status != 7
+          and not (o.status == 0 and (o.task == "stop" and o.code == 0 or o.task == "monitor" and o.code in { 5, 7 }))
+    }
+
+/// Whether the last action is a failed demotion.
+fn mayStillBePromoted(entries: list<OpHistoryEntry>): bool = match lastAction(entries) {
+  Some(o) => o.task == "demote" and showsFailure(o)
+  None => false
 }
+
+/// An operation of the agent that a history names, outside any transition.
+fn jobFor(h: History, task: text, timeout: int): Job =
+  Job(
+    name: h.name,
+    number: h.number,
+    class: h.class,
+    provider: h.provider,
+    type: h.type,
+    task: task,
+    interval: 0,
+    timeout: timeout,
+    expected: if task == "monitor" then 7 else 0,
+    notifies: None
+  )

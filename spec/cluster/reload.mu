@@ -1,31 +1,18 @@
-/// Reloads. A change of parameters restarts a resource, unless its agent can reload every changed parameter. Only the node that runs
-/// the resource knows the agent and the old parameters, so the controller waits for that node's comparison before it runs the
-/// scheduler.
+/// Changed parameters. A change restarts a resource, unless its agent can reload every changed parameter, or the resource already runs
+/// with the new parameters, as after a change that was taken back.
+///
+/// Only the node that runs the resource has the parameters of its start. Before the next transition, the controller therefore runs the
+/// operation `compare` there, and records its result in the history. `ChangeInFlight` (cluster/models/configuration-changes) checks that
+/// a change takes effect, and `ChangedBack` (cluster/models/ordinary-day) that it causes no needless restart.
 
-use cluster/outcomes: Instance, nodeHistoryOf, runs
-use cluster/peers: withNodeHistory
-use policy/cib: History, NodeEntry
+use policy/cib: ParameterChange
+use cluster/outcomes: Job, NodeHistory, jobFor
 
-fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
+/// The result of a comparison. `differing` names the parameters whose values differ, and `reloadable` those that the agent can reload.
+/// `ofStart`: the start operation sets one of them itself, so a reload would not apply it.
+fn parameterChange(differing: set<text>, ofStart: bool, reloadable: set<text>): ParameterChange =
+  if differing == {} then Same else if differing subset reloadable and not ofStart then Reloadable else Restarting
 
-/// Whether an OCF resource is running with other parameters than the CIB has.
-fn isOutdated(h: History): bool =
-  h.class == "ocf"
-    and (exists o in h.entries: o.parameters == Restarting and o.interval == 0 and not o.isLastFailure)
-    and runs(h.entries)
-
-fn outdatedOn(node: NodeEntry): set<Instance> =
-  { instanceOf(h) for h in nodeHistoryOf(node).histories where isOutdated(h) }
-
-/// Marks these instances so that the scheduler reloads them instead of restarting them.
-fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
-  if reloadable == {} { return node }
-  let own = nodeHistoryOf(node)
-  return withNodeHistory(
-    node,
-    own with { histories: [if instanceOf(h) in reloadable then reloading(h) else h for h in own.histories] }
-  )
-}
-
-fn reloading(h: History): History =
-  h with { entries: [if o.parameters == Restarting then o with { parameters: Reloadable } else o for o in h.entries] }
+/// The comparisons that are due on a node.
+fn comparisonsDue(own: NodeHistory): list<Job> =
+  [jobFor(h, "compare", 0) for h in own.histories where h.changedSinceStart == Some(Unrecorded)]

@@ -10,9 +10,9 @@
 use satellite/satellite: Attached, Detached
 use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, booleanValue
 use cluster/executor: HintSupplied
-use cluster/outcomes: Job, NodeHistory, emptyHistory, withPendingOperation, withAgentResult, withHistoriesErased,
-  withFailuresCleared, withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark,
-  withoutMonitor
+use cluster/outcomes: Job, NodeHistory, emptyHistory, withPendingOperation, withAgentResult, withFailuresCleared,
+  withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark, withoutMonitor
+use cluster/cleanup: afterCleanup
 use cluster/peers: activeIn
 use cluster/remote-messages: RemoteSession, RemoteReport, RequestState, RemoteCommand, SendReport
 use cluster/revisions: Revision
@@ -41,8 +41,6 @@ machine RemoteExecutor {
   durable {
     /// For each resource, the revision at which its parameters last changed, as of the last `RequestState`.
     definitions: map<text, Revision> = {}
-    /// Resources whose parameters have changed since their last start here.
-    redefined: set<text> = {}
   }
   state {
     /// The current parent.
@@ -63,10 +61,10 @@ machine RemoteExecutor {
 
   on start { emit RemoteStarted }
   /// Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
-  /// their current parameters.
+  /// their current parameters. Those that are found have their parameters compared.
   on Inherited(probes) {
     for job in keys(probes) {
-      own := withOutdatedParameters(withPendingOperation(own, job), { job.name } & redefined)
+      own := withOutdatedParameters(withPendingOperation(own, job), { job.name })
       emit Execute(job, action: -1)
     }
   }
@@ -91,7 +89,6 @@ machine RemoteExecutor {
     let changed = { name for name, at in defined where get(definitions, name) != Some(at) }
     own := withOutdatedParameters(own, changed)
     definitions := defined
-    redefined := (redefined + changed) & keys(defined)
     sendReport(WholeState(own))
   }
 
@@ -108,7 +105,6 @@ machine RemoteExecutor {
       BeginJob(job, action, now) => {
         fatal := now
         own := withPendingOperation(own, job)
-        if job.task == "start" { redefined := redefined - { job.name } }
         emit ParametersSupplied(job, call: call)
         match notice {
           Some(given) => emit HintSupplied(job, notice: given)
@@ -122,7 +118,7 @@ machine RemoteExecutor {
       }
       ResetFailCounts(name) => own := withFailuresCleared(own, name)
       DropHistory(name) => own := withoutHistory(own, name)
-      EraseHistories(names, kept) => own := withHistoriesErased(own, names, kept)
+      ApplyCleanup(cleanup, names) => own := afterCleanup(own, cleanup, names)
       MarkUnfenced => own := withUnfencedMark(own)
       Dismiss => {
         if not shuttingDown { emit FencedAlive }

@@ -1,7 +1,8 @@
 /// The messages between a parent (`cluster/remote-nodes`) and a satellite that runs resources (`cluster/remote-executor`).
 
 use totem/types: Ring
-use cluster/outcomes: Job, AgentResult, Instance, NodeHistory
+use cluster/outcomes: Job, AgentResult, NodeHistory
+use cluster/cleanup: CleanupRequest
 use cluster/recovery: RecoveryHint
 use cluster/revisions: Revision
 
@@ -19,8 +20,8 @@ type Directive =
   | ResetFailCounts as "ForgiveFailures"(name: text)
   // Deletes a resource's history.
   | DropHistory as "ForgetHistory"(name: text)
-  // Deletes histories for a cleanup, except those of the `kept` instances.
-  | EraseHistories(names: set<text>, kept: set<Instance>)
+  // Applies a cleanup to these resources, or to all.
+  | ApplyCleanup(cleanup: CleanupRequest, names: set<text>?)
   // Records that the satellite has been unfenced.
   | MarkUnfenced
   // Makes the daemon exit, because its shutdown is complete or it was fenced.

@@ -28,6 +28,7 @@ use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announce
   Withdraw, FirstCib, Loaded, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, ringNodesOf
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
+use cluster/versions: protocolVersion
 use cluster/roster: NodeMapping, withNodesChanged
 
 /// The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
@@ -74,7 +75,7 @@ type Pending = {
   refused: bool = false
 }
 /// The contents of a member's `RevisionOffer`.
-type Offer = { revision: Revision, served: bool }
+type Offer = { revision: Revision, served: bool, protocol: int }
 
 /// The CIB with the standby settings from `SetStandby` applied.
 fn effective(configuration: Configuration): Cluster {
@@ -121,6 +122,8 @@ machine Replicator {
     /// Whether members compare digests as well as revisions. Daemons need this, because a node that loses its disk may reuse a
     /// ring id, so that two different configurations have the same revision.
     comparesDigests: bool = false
+    /// The newest version of the controllers' protocol that this node has.
+    protocol: int = protocolVersion
   }
   /// `Syncing` lasts from a membership change until the controller is `Serving`. Requests are applied only in `Accepting`.
   phases Syncing, Accepting
@@ -135,6 +138,8 @@ machine Replicator {
     replicas: set<Node> = {}
     /// The revisions that members have offered on this ring, until all have arrived.
     offers: map<Node, Offer> = {}
+    /// The version that this ring uses: the newest that all its members have.
+    protocol: int = config.protocol
     /// The digests of their CIB texts.
     digests: map<Node, text> = {}
     /// This node has been in a quorate ring since it started.
@@ -201,15 +206,16 @@ machine Replicator {
     if config.comparesDigests {
       emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
-    emit Announce(msg: RevisionOffer(ring, revision: revision(), served: served))
+    emit Announce(msg: RevisionOffer(ring, revision: revision(), served: served, protocol: config.protocol))
   }
 
   on Announced(msg, from) {
     match msg {
       HasDigest(ring, digest) where ring == synced => digests[from] := digest
-      RevisionOffer(ring, theirs, running) where ring == synced => {
-        offers[from] := Offer(revision: theirs, served: running)
+      RevisionOffer(ring, theirs, running, version) where ring == synced => {
+        offers[from] := Offer(revision: theirs, served: running, protocol: version)
         when replicas subset keys(offers) else "some members have not offered their revision yet"
+        protocol := min([offer.protocol for _, offer in offers])
         if allHaveIt() {
           adopt(configuration())
         } else if self == newest() {

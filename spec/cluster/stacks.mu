@@ -40,7 +40,7 @@ extern fn joined(parts: list<text>): text
 const largestControllerMessage: int = 134_217_728
 
 /// The process group of the controllers' messages. No process joins it, so corosync orders its messages but delivers them to no client.
-const controllers: text = "muster-resources-3"
+const controllers: text = "muster-resources-4"
 
 /// The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment.
 const mostParts: int = 10_000

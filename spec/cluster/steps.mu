@@ -112,17 +112,6 @@ fn taskOf(step: Step): text = match step.command {
 }
 fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.command is RunOperation(_, _)]
 
-/// Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
-/// that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
-fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
-  {
-    id: match s.command {
-      RunOperation(_, job) where job.task == "promote" =>
-        s with { after: s.after + { p for p, other in steps where probedResource(other) == Some(job.name) } }
-      _ => s
-    }
-    for id, s in steps
-  }
 /// The resource that a step probes, if it is a probe.
 fn probedResource(step: Step): text? = match step.command {
   RunOperation(_, job) where isProbe(job) => Some(job.name)
@@ -138,6 +127,27 @@ fn withSuccessors(steps: map<int, Step>, some: set<int>): set<int> {
     all := all + more
   }
   return all
+}
+
+/// The steps `some` and all that they wait for, followed by the notifications that report their completion.
+fn necessaryFor(steps: map<int, Step>, some: set<int>): map<int, Step> {
+  var kept = some
+  var more = some
+  while more != {} limit size(steps) {
+    var before: set<int> = {}
+    for id in more { before := before + steps[id].after }
+    more := { id for id in before - kept where id in steps }
+    kept := kept + more
+  }
+  let reports = { id for id, s in steps where isPseudoOrPostNotification(s) }
+  return steps - withSuccessors(steps, keys(steps) - kept - reports)
+}
+fn isPseudoOrPostNotification(step: Step): bool = match step.command {
+  RunOperation(_, job) => match job.notifies {
+    Some(key) => key.qualifier == "post"
+    None => false
+  }
+  other => other == PseudoAction
 }
 
 /// Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are

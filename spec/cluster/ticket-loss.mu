@@ -2,10 +2,10 @@
 /// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
 /// `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
 
-use cluster/outcomes: mayRun, mayStillBePromoted, nodeHistoryOf
+use cluster/outcomes: isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf
 use cluster/peers: isClean, withNodeHistory
 use cluster/recovery: lineage
-use cluster/steps: Step, inFlight, probedResource, taskOf, withSuccessors
+use cluster/steps: Step, inFlight, necessaryFor, probedResource, taskOf, withSuccessors
 use policy/cib: Cib, NodeEntry, OpHistoryEntry, Ticket
 use policy/unpack/options: optionsOf
 use policy/state: SchedulerState, promoted, started
@@ -37,10 +37,9 @@ fn dependentsOfAll(cib: Cib, tickets: list<Ticket>): set<text> {
 fn withoutTicket(cib: Cib): set<text> =
   dependentsOfAll(cib, [t for t in dependencies(cib) where t.ticket not in keys(cib.tickets)])
 
-/// The resources with `loss-policy=fence`. Their nodes are fenced as soon as the ticket is lost, which cannot wait for a probe, so a
-/// cleanup keeps the record of where they run.
+/// The resources that have lost a ticket with `loss-policy=fence`. The fencing of their nodes cannot wait for a probe.
 fn underDeadman(cib: Cib): set<text> =
-  dependentsOfAll(cib, [t for t in dependencies(cib) where t.loss == "fence" and not optionsOf(cib).maintenance])
+  dependentsOfAll(cib, [t for t in dependencies(cib) where t.loss == "fence" and t.ticket not in keys(cib.tickets)])
 
 /// Whether a resource may be active although its ticket is not granted.
 fn mayRunWithoutTicket(cib: Cib): bool {
@@ -89,9 +88,8 @@ fn assumingPromoted(cib: Cib): Cib {
     var own = nodeHistoryOf(nodes[n])
     for i in [i for i in indices(own.histories) where own.histories[i].name in names] {
       let entries = own.histories[i].entries
-      if mayStillBePromoted(entries) {
-        let last = [o for o in entries where o.interval == 0 and not o.isLastFailure]
-        own.histories[i].entries := [o with { task: "promote", status: 0, code: 0, expected: 0 } for o in last]
+      if lastAction(entries) is Some(demotion) and mayStillBePromoted(entries) {
+        own.histories[i].entries := [demotion with { task: "promote", status: 0, code: 0 }]
         nodes[n] := withNodeHistory(nodes[n], own)
       }
     }
@@ -104,7 +102,7 @@ fn atWorst(outcomes: list<OpHistoryEntry>): list<OpHistoryEntry> =
     if o.status != -1 then o
     else o with { task: if o.task in { "promote", "demote" } then "promote" else "start", status: 0, code: 0 }
     for o in outcomes
-    where o.status != -1 or o.task not in { "monitor", "reload-agent" }
+    where o.status != -1 or o.task != "monitor" and isAction(o.task)
   ]
 
 /// The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
@@ -112,18 +110,15 @@ fn atWorst(outcomes: list<OpHistoryEntry>): list<OpHistoryEntry> =
 fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<int, Step> {
   let names = withoutTicket(cib)
   let held = withSuccessors(steps, { id for id, s in steps where mustWait(s, cib, names) })
-  var wanted: set<int> = {}
-  var more = {
-    id
-    for id, s in steps - held
-    where s.command is FenceNode(_, _) or taskOf(s) in { "stop", "demote", "monitor" }
-  }
-  while more != {} limit size(steps) {
-    wanted := wanted + more
-    more := { id for id in keys(steps) - wanted where exists m in more: id in steps[m].after }
-  }
+  let wanted = { id for id, s in steps - held where isUrgent(s, names) or probedResource(s) != None }
   let flying = [s for s in inFlight(earlier) where taskOf(s) == "notify"]
-  return steps & wanted + { -1 - i: flying[i] for i in indices(flying) }
+  return necessaryFor(steps - held, wanted) + { -1 - i: flying[i] for i in indices(flying) }
+}
+
+/// Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
+fn isUrgent(step: Step, names: set<text>): bool = match step.command {
+  RunOperation(_, job) => job.task in { "stop", "demote" } and job.name in names
+  other => other is FenceNode(_, _)
 }
 
 /// Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.

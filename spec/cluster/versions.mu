@@ -1,17 +1,21 @@
-/// Detects members whose controller uses another protocol version.
+/// Detects members whose controller cannot work with this one.
 ///
-/// Controllers of different versions must not act on each other's messages. Each version therefore has its own process group, and a
-/// controller does nothing until every member of its ring has reported in that group. A mixed ring thus stalls on both sides. This
-/// machine only identifies the cause: each member multicasts its version on each new ring, and a mismatch is reported as
-/// `Incompatible`.
+/// Versions 1 to 3 of the controllers' protocol each have their own process group, and a controller does nothing until every member of
+/// its ring has reported in its group. A ring that mixes them with another version thus stalls on both sides. This machine only
+/// identifies the cause: each member multicasts its `generation` on each new ring, and a mismatch is reported as `Incompatible`.
+///
+/// Version 4 and all later ones share a group. Each member states its newest version in `RevisionOffer`, the first round of a ring, and
+/// the ring uses the lowest of these (`Replicator.protocol`). A later version must keep that round as it is, and may send a new message or
+/// decide differently only on a ring that uses it. Nodes can then be upgraded one at a time.
 
 use totem/types: Deliver, Multicast, Regular, SyncDone
 
-/// Increment this, and the number in the group's name in `cluster/stacks`, whenever the messages or the decisions derived from them
-/// change.
-const protocolVersion: int = 3
+/// Increment this whenever the messages or the decisions derived from them change.
+const protocolVersion: int = 4
+/// The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number.
+const generation: int = 4
 
-/// These group names never change. An announcement carries the sender's version in the process id field. Versions 1 and 2 announce
+/// These group names never change. An announcement carries the sender's generation in the process id field. Versions 1 and 2 announce
 /// nothing, and share `unversionedGroup`.
 const versionGroup: text = "muster-version"
 const unversionedGroup: text = "muster-resources"
@@ -36,12 +40,12 @@ machine Versions {
     unable := {}
   }
   on SyncDone {
-    emit Multicast(payload: GroupMcast(group: versionGroup, pid: protocolVersion, body: ability, size: 10))
+    emit Multicast(payload: GroupMcast(group: versionGroup, pid: generation, body: ability, size: 10))
   }
 
   on Deliver(payload, from: peer) {
     match payload {
-      GroupMcast(group, version, _, _) where group == versionGroup and version != protocolVersion => note(
+      GroupMcast(group, version, _, _) where group == versionGroup and version != generation => note(
         peer,
         Some(version)
       )

@@ -43,13 +43,19 @@ type OpHistoryEntry as "Outcome" = {
 type ParameterChange as "Change" = Same | Secret | Unrecorded | Reloadable | Restarting
 
 /// The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
+///
+/// Only Muster's controller sets the last two fields (see `cluster/outcomes`). `changedSinceStart` compares the parameters that the resource
+/// runs with to the configured ones: it is `None` if they are equal, and `Unrecorded` until they have been compared. `cleanedUp`: an
+/// operator has asked for another probe.
 type History = {
   name: text,
   number: int?,
   class: text,
   provider: text,
   type: text,
-  entries as "outcomes": list<OpHistoryEntry>
+  entries as "outcomes": list<OpHistoryEntry>,
+  changedSinceStart: ParameterChange? = None,
+  cleanedUp: bool = false
 }
 
 /// The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are

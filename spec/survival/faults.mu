@@ -1,7 +1,8 @@
 /// The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
 /// `muster check CIB.xml` searches their sequences. A satellite is a remote node without a connection resource (policy/unpack/nodes.mu).
 
-use cluster/outcomes: AgentResult, Job, withAgentResult, withFailuresCleared, nodeHistoryOf, runs, sorted, emptyHistory
+use cluster/outcomes: AgentResult, Job, NodeHistory, mayRun, showsFailure, withFailuresCleared, nodeHistoryOf, runs,
+  emptyHistory
 use cluster/peers: asLost, asFenced, asOnline
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/unpack/nodes: isSatellite
@@ -9,7 +10,7 @@ use policy/unpack/options: optionsOf
 use policy/scores: infinity
 use policy/values: NameValueSet
 use survival/fencer: Fencer
-use survival/reaction: storeHistory, historyAt, withFailCount
+use survival/reaction: storeHistory, historyAt, withOperation, withFailCount
 use survival/situation: Defect, ClusterState, withNodeFlag, isUp, kindOf, withoutAttributes, members, ringNodes,
   updateQuorumAndDc, stateWithoutFaults, valueOne
 use survival/survey: Service, Survey
@@ -286,8 +287,8 @@ fn failMonitor(cluster: ClusterState, name: text, h: int): ClusterState = match 
     storeHistory(
       cluster,
       h,
-      withAgentResult(
-        sorted(historyAt(cluster, h)),
+      withOperation(
+        historyAt(cluster, h),
         job,
         AgentResult(status: 0, code: if job.expected == 8 then 9 else 1, at: cluster.cib.now),
         false
@@ -313,6 +314,21 @@ fn cleanUpResources(inout cluster: ClusterState, names: set<text>) {
       & {
         f.name
         for f in nodeHistoryOf(cluster.cib.nodes[h]).failures
-      } { storeHistory(cluster, h, withFailuresCleared(historyAt(cluster, h), name)) }
+      } {
+      storeHistory(cluster, h, asProbedAgain(withFailuresCleared(historyAt(cluster, h), name), name))
+    }
   }
 }
+
+/// The probe after a cleanup replaces a failed last action. It is assumed to find the resource running if it may be.
+fn asProbedAgain(own: NodeHistory, name: text): NodeHistory =
+  own with {
+    histories: [
+      if h.name == name then h with { entries: [asProbe(o, mayRun(h.entries)) for o in h.entries] } else h
+      for h in own.histories
+    ]
+  }
+fn asProbe(o: OpHistoryEntry, active: bool): OpHistoryEntry =
+  if o.interval == 0 and showsFailure(o)
+    then o with { task: "monitor", status: 0, code: if active then 0 else 7, expected: 7 }
+  else o

@@ -1,8 +1,8 @@
 /// One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
 /// affects it.
 
-use cluster/outcomes: AgentResult, Job, NodeHistory, withAgentResult, withFailuresCleared, withoutHistory, isProbe,
-  nodeHistoryOf, runs, sorted, withoutMonitor
+use cluster/outcomes: AgentResult, Job, NodeHistory, withAgentResult, withPendingOperation, withFailuresCleared,
+  withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
 use cluster/steps: StepCommand, Step, stepsIn
 use policy/cib: Cib, Promotion
@@ -157,8 +157,12 @@ fn interrupted(done: list<StepCommand>): set<ResourceOnNode> {
 
 // ------------------------------------------------------------------ the operation history of nodes
 
-/// A node's operation history. Callers that record a result first order it by resource name, with `sorted`.
+/// A node's operation history.
 fn historyAt(cluster: ClusterState, h: int): NodeHistory = nodeHistoryOf(cluster.cib.nodes[h])
+
+/// Records a whole operation, from its beginning to its result.
+fn withOperation(history: NodeHistory, job: Job, ending: AgentResult, fatal: bool): NodeHistory =
+  withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 
 /// Replaces a node's operation history. A remote or guest node is also marked as online.
 fn storeHistory(inout cluster: ClusterState, h: int, history: NodeHistory) {
@@ -206,7 +210,7 @@ fn applySuccess(given: ClusterState, h: int, job: Job, survey: Survey): ClusterS
     isProbe(job)
       and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.entries)
   let ending = AgentResult(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
-  let cluster = storeHistory(given, h, withAgentResult(sorted(history), job, ending, true))
+  let cluster = storeHistory(given, h, withOperation(history, job, ending, true))
   if job.task == "stop" { return withdrawPromotionScore(cluster, h, job) }
   if job.task != "start" { return cluster }
   if job.type == "remote" { return connectRemote(cluster, job.name) }
@@ -259,12 +263,7 @@ fn setPromotionScore(inout cluster: ClusterState, h: int, job: Job) {
 fn applyFailure(cluster: ClusterState, h: int, job: Job, survey: Survey): ClusterState {
   let fatal =
     job.task == "stop" or boolValue(merged(cluster.cib.settings, emptyContext), "start-failure-is-fatal", true)
-  let history = withAgentResult(
-    sorted(historyAt(cluster, h)),
-    job,
-    AgentResult(status: 0, code: 1, at: cluster.cib.now),
-    fatal
-  )
+  let history = withOperation(historyAt(cluster, h), job, AgentResult(status: 0, code: 1, at: cluster.cib.now), fatal)
   return storeHistory(
     cluster,
     h,

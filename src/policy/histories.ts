@@ -44,6 +44,8 @@ function historyOf(element: Element, compare: Compare): History {
     provider,
     type,
     outcomes: new List(outcomes),
+    changedSinceStart: null,
+    cleanedUp: false,
   })
 }
 

@@ -29,8 +29,9 @@ import {
   PlannedShape,
 } from '../../cluster/messages.ts'
 import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
-import { withOutdatedParameters } from '../../cluster/outcomes.ts'
+import type { Own } from '../../cluster/outcomes.ts'
 import type { Step } from '../../cluster/steps.ts'
+import type { History } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
 import { asRecorded, cleanUpResources } from '../../survival/faults.ts'
 import type { Device, Fencer } from '../../survival/fencer.ts'
@@ -44,7 +45,7 @@ import { type Situation, withNodeFlag } from '../../survival/situation.ts'
 const file = 'spec/cluster/models/dry-run.mu'
 const { itemAt, replaceAt, round, valueAt } = partialOps(file)
 
-/** Makes a dry run of a request, and then the request itself. (spec/cluster/models/dry-run.mu:14) */
+/** Makes a dry run of a request, and then the request itself. (spec/cluster/models/dry-run.mu:13) */
 export type Preview = Rec & { readonly kind: 'Preview'; readonly wish: Wish }
 
 export const PreviewShape: RecordShape = {
@@ -60,9 +61,18 @@ const Clock$ = maker<Clock>('kind', 'now')
 const Predicted$ = maker<Predicted>('kind', 'actions')
 const Command$ = maker<Command>('kind', 'wish')
 
+/** spec/cluster/models/dry-run.mu:15 */
+export function needingRestart(own: Own): Own {
+  return alter(own, {
+    histories: new List<History>(
+      own.histories.items.map(h => h.name === 'web' ? alter(h, { changedSinceStart: 'Restarting' }) : h),
+    ),
+  })
+}
+
 /**
  * The state in which a request on the first node leaves the cluster, before the cluster reacts.
- * (spec/cluster/models/dry-run.mu:17)
+ * (spec/cluster/models/dry-run.mu:21)
  */
 export function afterRequest(state2: Situation, wish: Wish): Situation {
   let state3: Situation = state2
@@ -74,27 +84,27 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
         nodes: replaceAt(
           state3.cib.nodes,
           0,
-          withNodeFlag(itemAt(state3.cib.nodes, 0, '20:51'), 'standby', true),
-          '20:16',
+          withNodeFlag(itemAt(state3.cib.nodes, 0, '24:51'), 'standby', true),
+          '24:16',
         ),
       }),
     })
   } else {
     for (const h of indices(state3.cib.nodes).items) {
-      state3 = storeHistory(state3, h, withOutdatedParameters(historyAt(state3, h), setOf<string>(['web'])))
+      state3 = storeHistory(state3, h, needingRestart(historyAt(state3, h)))
     }
   }
   return state3
 }
 
-/** spec/cluster/models/dry-run.mu:27 */
+/** spec/cluster/models/dry-run.mu:31 */
 export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
   let actions: SortedSet<RoleChange> = emptySet<RoleChange>()
   const limit = maxTransitions(cluster.cib)
   for (let turn = 0; size(planOf(state2.cib).steps) !== 0; turn++) {
-    round(turn, limit, '31:3')
+    round(turn, limit, '35:3')
     const result = executePlan(
       state2,
       planOf(state2.cib),
@@ -109,7 +119,7 @@ export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
             actions = union(
               actions,
               setOf<RoleChange>(
-                [RoleChange$({ node: valueAt(nodes, h2, '36:49'), resource: job.name, task: job.task })],
+                [RoleChange$({ node: valueAt(nodes, h2, '40:49'), resource: job.name, task: job.task })],
               ),
             )
             break matched
@@ -164,7 +174,7 @@ function react(name: string): Reaction<ForecasterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/dry-run.mu:49 */
+/** spec/cluster/models/dry-run.mu:53 */
 function onPreview(x: ForecasterWork, { wish }: Preview): void {
   const { state } = x
   if (!x.asked(0, state.previewed === null && !state.unanswered)) return x.refuse(0) // one command at a time
@@ -172,7 +182,7 @@ function onPreview(x: ForecasterWork, { wish }: Preview): void {
   x.emit(Clock$({ kind: 'Clock', now: 0 }))
 }
 
-/** spec/cluster/models/dry-run.mu:54 */
+/** spec/cluster/models/dry-run.mu:58 */
 function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   const { state } = x
   if (!x.asked(2, state.previewed !== null)) return x.refuse(2) // no dry run waits for an idle cluster
@@ -186,7 +196,7 @@ function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   } else {}
 }
 
-/** spec/cluster/models/dry-run.mu:61 */
+/** spec/cluster/models/dry-run.mu:65 */
 function onAnswer(x: ForecasterWork): void {
   const { state } = x
   state.unanswered = x.wrote(6, false)
@@ -199,13 +209,13 @@ const settings: Settings<ForecasterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 50, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
-  /* 1 */ { kind: 'assign', file, line: 51, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
-  /* 2 */ { kind: 'when', file, line: 55, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 3 */ { kind: 'when', file, line: 55, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 4 */ { kind: 'assign', file, line: 56, column: 5, text: 'previewed := None', field: 'previewed' },
-  /* 5 */ { kind: 'assign', file, line: 57, column: 5, text: 'unanswered := true', field: 'unanswered' },
-  /* 6 */ { kind: 'assign', file, line: 61, column: 24, text: 'unanswered := false', field: 'unanswered' },
+  /* 0 */ { kind: 'when', file, line: 54, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
+  /* 1 */ { kind: 'assign', file, line: 55, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
+  /* 2 */ { kind: 'when', file, line: 59, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 3 */ { kind: 'when', file, line: 59, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 4 */ { kind: 'assign', file, line: 60, column: 5, text: 'previewed := None', field: 'previewed' },
+  /* 5 */ { kind: 'assign', file, line: 61, column: 5, text: 'unanswered := true', field: 'unanswered' },
+  /* 6 */ { kind: 'assign', file, line: 65, column: 24, text: 'unanswered := false', field: 'unanswered' },
 ]
 
 const rules: Rules<ForecasterConfig, ForecasterState> = {
@@ -220,7 +230,7 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
 
 /**
  * A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
- * (spec/cluster/models/dry-run.mu:44)
+ * (spec/cluster/models/dry-run.mu:48)
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   hears: Preview | Planned | Answer,
@@ -230,7 +240,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '4715396b7599b05db202a90daf36d15d02288dbfeb2bb1e683961c02fa9e7876',
+  hash: '5b9d98e2a7c62de1f36866cc49bc72bb099902935f8d021111adeeb5ca2f2814',
   config: settings.fields,
   phases: [],
   state: rules.state,

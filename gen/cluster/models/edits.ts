@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '069685e64491f063c51839283c459589e93eb0d68f34e8b112460cd58b6c169c',
+  hash: '8adda1c179ee7cf213b8a39ca18a7d5a442d7ef89cf8b8b5ed597eab7caa6a8b',
   config: settings.fields,
   phases: [],
   state: rules.state,

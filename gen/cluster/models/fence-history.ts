@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'a4101cc9f6a2229d7427cc4070678fbf29cf4827cd39033cb1bdc1e02e6abdae',
+  hash: '10ed6b0c578066637375f9a01c6f9d67d1175fe3de0790e6351157df10caf191',
   config: settings.fields,
   phases: [],
   state: rules.state,

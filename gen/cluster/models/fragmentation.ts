@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'e6ed19b61ce684b6bc3234dddba4a54af59bdec5cbc5cdc16a61b14da9a1ffeb',
+  hash: '8ba83a3fc9727ddd593f712df2bf5a2a0e6464fb7dd222adcee118f898444fcb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '2d8341caa7900294adae8284f8e3df0e70b040ad6ed80455156ad70fbbbe740a',
+  hash: '47fa8e81b9e156216ec1cef2853197576cbdf7a62c87bb60a4e4645e46023aa6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3dcc6f515acecd02331cddddec678dd46256d069359b4ccf97d40f4926cd3332',
+  hash: 'ec9597978ca854729a58d3b2011d183f9e24943a64ab05720a3de9d80b721b4b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '6cdc3ef158f08778afa9646c0ef84639102b0de33fea7378fc4d0067c01014bb',
+  hash: 'e2d65141519c2e2b2fd3e79de9874cfe644002d7f332ed1efa50205fe4f57efb',
   config: settings.fields,
   phases: [],
   state: rules.state,

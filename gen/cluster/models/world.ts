@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import type { CleanupRequest } from '../../cluster/cleanup.ts'
 import {
   type Condition,
   type ConditionChanged,
@@ -46,6 +47,8 @@ import {
   ReconfiguredShape,
   type Run,
   RunShape,
+  type Synchronized,
+  SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { type Booted, BootedShape, type Kill, KillShape } from '../../cluster/models/abstract-ring.ts'
 import { cluster, redefined, unmanaged, withOption } from '../../cluster/models/cibs.ts'
@@ -81,26 +84,26 @@ const { int, itemAt } = partialOps(file)
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
  * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
- * the operation in flight fails now. (spec/cluster/models/world.mu:23)
+ * the operation in flight fails now. (spec/cluster/models/world.mu:24)
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:24 */
+/** spec/cluster/models/world.mu:25 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:25 */
+/** spec/cluster/models/world.mu:26 */
 export type Recover = Rec & { readonly kind: 'Recover' }
 
-/** spec/cluster/models/world.mu:26 */
+/** spec/cluster/models/world.mu:27 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:27 */
+/** spec/cluster/models/world.mu:28 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off.
- * (spec/cluster/models/world.mu:31)
+ * (spec/cluster/models/world.mu:32)
  */
 export type Wish =
   | 'Replace'
@@ -118,10 +121,10 @@ export type Wish =
   | 'Lease'
   | 'Revoke'
 
-/** spec/cluster/models/world.mu:46 */
+/** spec/cluster/models/world.mu:47 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:247) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:250) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -190,7 +193,7 @@ const Inherited$ = maker<Inherited>('kind', 'probes')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const Twice$ = maker<Twice>('kind')
-const ParametersCompared$ = maker<ParametersCompared>('kind', 'place', 'reloadable')
+const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
 const Condition$ = maker<Condition>('role', 'hasFailed', 'definition')
 const Instance$ = maker<Instance>('name', 'number')
@@ -200,7 +203,8 @@ const Configure$ = maker<Order>('kind', 'cluster', 'changed')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const SetStandby$ = maker<Order>('kind', 'node', 'on')
 const Retire$ = maker<Order>('kind')
-const CleanUp$ = maker<Order>('kind', 'resource')
+const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
+const CleanUp$ = maker<Order>('kind', 'cleanup')
 const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
 
@@ -221,7 +225,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:242) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:245) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -272,20 +276,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:54 */
+/** spec/cluster/models/world.mu:55 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/cluster/models/world.mu:55 */
+/** spec/cluster/models/world.mu:56 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/cluster/models/world.mu:59 */
+/** spec/cluster/models/world.mu:60 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -300,9 +304,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 56, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 57, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 60, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 61, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -315,7 +319,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:49) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:50) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -324,7 +328,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '64a4625fa0d1365f4a34c58ab0f87c2fdfe0b9d8d5414b0144bb8af656c2d108',
+  hash: '8bd91decb34c3e9d5a0daba193fe15823747690edf061d86de1695ffe3a2725c',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -348,6 +352,8 @@ export interface TrialsConfig {
   readonly broken: SortedSet<string>
   /** Until the parameters change, a start fails as `not configured`, which bans the resource from every node. */
   readonly misconfigured: boolean
+  /** The agent can reload its parameters. */
+  readonly reloads: boolean
   /** The nodes on which `web` is promoted before the cluster starts. */
   readonly primaries: SortedSet<NodeId>
 }
@@ -362,10 +368,8 @@ export interface TrialsState {
   readonly hasFailed: boolean
   readonly doing: Job | null
   readonly fails: boolean
-  /** The parameters have changed since the last start was called. */
-  readonly redefined: boolean
-  readonly misconfigured: boolean
-  /** The label of the parameters in the latest transition's CIB. */
+  /** The label of the parameters in the CIB, and in that of the latest transition. */
+  readonly configured: string
   readonly planned: string
   /** The resource has died, and the cluster has not acted on it since. */
   readonly died: boolean
@@ -381,7 +385,7 @@ type TrialsWork = Work<TrialsConfig, TrialsState>
 const takes: Named = takes$({ kind: 'takes' })
 
 /** The state before `start`. */
-function freshOfTrials({ config }: TrialsGiven): TrialsState {
+function freshOfTrials(): TrialsState {
   return {
     active: false,
     promoted: false,
@@ -391,8 +395,7 @@ function freshOfTrials({ config }: TrialsGiven): TrialsState {
     hasFailed: false,
     doing: null,
     fails: false,
-    redefined: false,
-    misconfigured: config.misconfigured,
+    configured: '',
     planned: '',
     died: false,
     unconfirmed: 0,
@@ -411,8 +414,7 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
     hasFailed: state.hasFailed,
     doing: state.doing,
     fails: state.fails,
-    redefined: state.redefined,
-    misconfigured: state.misconfigured,
+    configured: state.configured,
     planned: state.planned,
     died: state.died,
     unconfirmed: state.unconfirmed,
@@ -427,6 +429,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('start', () => x => onStartOfTrials(x))
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('takes', () => x => onTakes(x))
@@ -437,7 +440,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:120 */
+/** spec/cluster/models/world.mu:121 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(12, boots !== state.boot)) return x.refuse(12) // only the daemon has restarted
@@ -452,7 +455,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/cluster/models/world.mu:132 */
+/** spec/cluster/models/world.mu:133 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(20, state.active)) {
@@ -460,13 +463,13 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:135 */
+/** spec/cluster/models/world.mu:136 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(21, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:136 */
+/** spec/cluster/models/world.mu:137 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(22, job.name === 'address')) {
@@ -488,73 +491,78 @@ function onRun(x: TrialsWork, { job }: Run): void {
     }
   }
   state.doing = x.wrote(26, job)
-  if (x.asked(27, job.task === 'start' && state.redefined)) {
-    state.misconfigured = x.wrote(28, false)
+  if (x.asked(27, among<string>(job.task, 'start', 'reload-agent'))) {
+    state.definition = x.wrote(28, state.planned)
   }
-  if (x.asked(29, among<string>(job.task, 'start', 'reload-agent'))) {
-    state.redefined = x.wrote(30, false)
-    state.definition = x.wrote(31, state.planned)
-  }
-  if (x.asked(32, job.task !== 'monitor')) {
-    state.died = x.wrote(33, false)
-    state.unconfirmed = x.wrote(34, 0)
+  if (x.asked(29, job.task !== 'monitor')) {
+    state.died = x.wrote(30, false)
+    state.unconfirmed = x.wrote(31, 0)
   }
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:183 */
-function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
+/** spec/cluster/models/world.mu:180 */
+function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
-  if (x.asked(35, has(changed, 'web'))) {
-    state.redefined = x.wrote(36, true)
-  }
+  state.configured = x.wrote(32, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:186 */
-function onCompareParameters(x: TrialsWork, { place, instances }: CompareParameters): void {
-  x.emit(ParametersCompared$({ kind: 'ParametersCompared', place, reloadable: instances }))
+/** spec/cluster/models/world.mu:181 */
+function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
+  const { state } = x
+  state.configured = x.wrote(33, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:187 */
+/** spec/cluster/models/world.mu:184 */
+function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
+  const { config } = x
+  x.emit(ParametersCompared$({
+    kind: 'ParametersCompared',
+    job,
+    change: !outdated(x) ? 'Same' : config.reloads ? 'Reloadable' : 'Restarting',
+  }))
+}
+
+/** spec/cluster/models/world.mu:190 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:188 */
+/** spec/cluster/models/world.mu:191 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(37, state.doing !== null)) return x.refuse(37) // it does nothing
-  state.fails = x.wrote(38, true)
+  if (!x.asked(34, state.doing !== null)) return x.refuse(34) // it does nothing
+  state.fails = x.wrote(35, true)
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:224 */
+/** spec/cluster/models/world.mu:227 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(39, true)
+  state.fails = x.wrote(36, true)
 }
 
-/** spec/cluster/models/world.mu:225 */
+/** spec/cluster/models/world.mu:228 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(40, state.active)) return x.refuse(40) // it does not run
+  if (!x.asked(37, state.active)) return x.refuse(37) // it does not run
   act(x, 'stop')
-  state.died = x.wrote(41, true)
-  state.unconfirmed = x.wrote(42, 0)
+  state.died = x.wrote(38, true)
+  state.unconfirmed = x.wrote(39, 0)
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:232 */
+/** spec/cluster/models/world.mu:235 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
-  if (!x.asked(43, state.died)) return x.refuse(43) // it has not died, or the cluster has recovered it
-  state.died = x.wrote(44, false)
-  state.active = x.wrote(45, true)
-  state.unconfirmed = x.wrote(46, 2)
+  if (!x.asked(40, state.died)) return x.refuse(40) // it has not died, or the cluster has recovered it
+  state.died = x.wrote(41, false)
+  state.active = x.wrote(42, true)
+  state.unconfirmed = x.wrote(43, 2)
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:165 */
+/** spec/cluster/models/world.mu:162 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
@@ -574,7 +582,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:177) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:174) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -588,14 +596,14 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:193 */
+/** spec/cluster/models/world.mu:196 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
   const job = state.doing
   if (job !== null) {
     state.doing = x.wrote(4, null)
-    const refuses = state.misconfigured && job.task === 'start'
+    const refuses = config.misconfigured && state.definition === '' && job.task === 'start'
     const failing = refuses || state.fails && job.task !== 'monitor' || has(config.broken, job.task)
     if (x.asked(5, failing)) {
       state.fails = x.wrote(6, false)
@@ -604,7 +612,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(7, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '205:22'))
+      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '208:22'))
       if (x.asked(9, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -615,7 +623,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:212 */
+/** spec/cluster/models/world.mu:215 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -634,70 +642,74 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:183) */
+function outdated({ state }: TrialsReading): boolean {
+  return state.definition !== state.configured
+}
+
 const settingsOfTrials: Settings<TrialsConfig> = {
   fields: [
     { name: 'instances', shape: { kind: 'int' }, optional: true },
     { name: 'broken', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
     { name: 'misconfigured', shape: { kind: 'bool' }, optional: true },
+    { name: 'reloads', shape: { kind: 'bool' }, optional: true },
     { name: 'primaries', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     instances: () => 1,
     broken: () => emptySet<string>(),
     misconfigured: () => false,
+    reloads: () => false,
     primaries: () => emptySet<NodeId>(),
   },
   requires: [],
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 166, column: 8, text: 'job.task in { "start", "stop" }' },
-  /* 1 */ { kind: 'assign', file, line: 167, column: 7, text: 'address := job.task == "start"', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 178, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 194, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'if', file, line: 198, column: 8, text: 'failing' },
-  /* 6 */ { kind: 'assign', file, line: 199, column: 7, text: 'fails := false', field: 'fails' },
-  /* 7 */ { kind: 'if', file, line: 204, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 8 */ { kind: 'assign', file, line: 205, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 9 */ { kind: 'if', file, line: 206, column: 10, text: 'unconfirmed == 0' },
-  /* 10 */ { kind: 'assign', file, line: 220, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 221, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 12 */ { kind: 'when', file, line: 121, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 13 */ { kind: 'assign', file, line: 122, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 14 */ { kind: 'assign', file, line: 123, column: 5, text: 'active := false', field: 'active' },
-  /* 15 */ { kind: 'assign', file, line: 124, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 16 */ { kind: 'assign', file, line: 125, column: 5, text: 'address := false', field: 'address' },
-  /* 17 */ { kind: 'assign', file, line: 126, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 18 */ { kind: 'assign', file, line: 127, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 19 */ { kind: 'when', file, line: 128, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 20 */ { kind: 'if', file, line: 133, column: 8, text: 'active' },
-  /* 21 */ { kind: 'assign', file, line: 135, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 22 */ { kind: 'if', file, line: 137, column: 8, text: 'job.name == "address"' },
-  /* 23 */ { kind: 'if', file, line: 141, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 24 */ { kind: 'when', file, line: 144, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 25 */ { kind: 'if', file, line: 147, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 26 */ { kind: 'assign', file, line: 153, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 27 */ { kind: 'if', file, line: 154, column: 8, text: 'job.task == "start" and redefined' },
-  /* 28 */ { kind: 'assign', file, line: 154, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
-  /* 29 */ { kind: 'if', file, line: 155, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 30 */ { kind: 'assign', file, line: 156, column: 7, text: 'redefined := false', field: 'redefined' },
-  /* 31 */ { kind: 'assign', file, line: 157, column: 7, text: 'definition := planned', field: 'definition' },
-  /* 32 */ { kind: 'if', file, line: 159, column: 8, text: 'job.task != "monitor"' },
-  /* 33 */ { kind: 'assign', file, line: 160, column: 7, text: 'died := false', field: 'died' },
-  /* 34 */ { kind: 'assign', file, line: 161, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 35 */ { kind: 'if', file, line: 184, column: 8, text: '"web" in changed' },
-  /* 36 */ { kind: 'assign', file, line: 184, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 37 */ { kind: 'when', file, line: 189, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 38 */ { kind: 'assign', file, line: 190, column: 5, text: 'fails := true', field: 'fails' },
-  /* 39 */ { kind: 'assign', file, line: 224, column: 13, text: 'fails := true', field: 'fails' },
-  /* 40 */ { kind: 'when', file, line: 226, column: 10, text: 'active', reason: 'it does not run' },
-  /* 41 */ { kind: 'assign', file, line: 228, column: 5, text: 'died := true', field: 'died' },
-  /* 42 */ { kind: 'assign', file, line: 229, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 43 */ { kind: 'when', file, line: 233, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 44 */ { kind: 'assign', file, line: 234, column: 5, text: 'died := false', field: 'died' },
-  /* 45 */ { kind: 'assign', file, line: 235, column: 5, text: 'active := true', field: 'active' },
-  /* 46 */ { kind: 'assign', file, line: 236, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task in { "start", "stop" }' },
+  /* 1 */ { kind: 'assign', file, line: 164, column: 7, text: 'address := job.task == "start"', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 175, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 197, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 198, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'if', file, line: 201, column: 8, text: 'failing' },
+  /* 6 */ { kind: 'assign', file, line: 202, column: 7, text: 'fails := false', field: 'fails' },
+  /* 7 */ { kind: 'if', file, line: 207, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 8 */ { kind: 'assign', file, line: 208, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 9 */ { kind: 'if', file, line: 209, column: 10, text: 'unconfirmed == 0' },
+  /* 10 */ { kind: 'assign', file, line: 223, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 224, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 12 */ { kind: 'when', file, line: 122, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 13 */ { kind: 'assign', file, line: 123, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 14 */ { kind: 'assign', file, line: 124, column: 5, text: 'active := false', field: 'active' },
+  /* 15 */ { kind: 'assign', file, line: 125, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 16 */ { kind: 'assign', file, line: 126, column: 5, text: 'address := false', field: 'address' },
+  /* 17 */ { kind: 'assign', file, line: 127, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 18 */ { kind: 'assign', file, line: 128, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 19 */ { kind: 'when', file, line: 129, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 20 */ { kind: 'if', file, line: 134, column: 8, text: 'active' },
+  /* 21 */ { kind: 'assign', file, line: 136, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 22 */ { kind: 'if', file, line: 138, column: 8, text: 'job.name == "address"' },
+  /* 23 */ { kind: 'if', file, line: 142, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 24 */ { kind: 'when', file, line: 145, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 25 */ { kind: 'if', file, line: 148, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 26 */ { kind: 'assign', file, line: 154, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 27 */ { kind: 'if', file, line: 155, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 28 */ { kind: 'assign', file, line: 155, column: 50, text: 'definition := planned', field: 'definition' },
+  /* 29 */ { kind: 'if', file, line: 156, column: 8, text: 'job.task != "monitor"' },
+  /* 30 */ { kind: 'assign', file, line: 157, column: 7, text: 'died := false', field: 'died' },
+  /* 31 */ { kind: 'assign', file, line: 158, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 32 */ { kind: 'assign', file, line: 180, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 33 */ { kind: 'assign', file, line: 181, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 34 */ { kind: 'when', file, line: 192, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 35 */ { kind: 'assign', file, line: 193, column: 5, text: 'fails := true', field: 'fails' },
+  /* 36 */ { kind: 'assign', file, line: 227, column: 13, text: 'fails := true', field: 'fails' },
+  /* 37 */ { kind: 'when', file, line: 229, column: 10, text: 'active', reason: 'it does not run' },
+  /* 38 */ { kind: 'assign', file, line: 231, column: 5, text: 'died := true', field: 'died' },
+  /* 39 */ { kind: 'assign', file, line: 232, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 40 */ { kind: 'when', file, line: 236, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 41 */ { kind: 'assign', file, line: 237, column: 5, text: 'died := false', field: 'died' },
+  /* 42 */ { kind: 'assign', file, line: 238, column: 5, text: 'active := true', field: 'active' },
+  /* 43 */ { kind: 'assign', file, line: 239, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -710,8 +722,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
     { name: 'hasFailed', shape: { kind: 'bool' }, durable: true },
     { name: 'doing', shape: { kind: 'option', of: JobShape }, durable: false },
     { name: 'fails', shape: { kind: 'bool' }, durable: false },
-    { name: 'redefined', shape: { kind: 'bool' }, durable: false },
-    { name: 'misconfigured', shape: { kind: 'bool' }, durable: false },
+    { name: 'configured', shape: { kind: 'text' }, durable: false },
     { name: 'planned', shape: { kind: 'text' }, durable: false },
     { name: 'died', shape: { kind: 'bool' }, durable: false },
     { name: 'unconfirmed', shape: { kind: 'int' }, durable: false },
@@ -723,17 +734,17 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:84)
+ * resource never ends. (spec/cluster/models/world.mu:85)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
-  hears: Booted | Planned | Run | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
+  hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
   emits: ConditionChanged | Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '2a59328f3712ccfb123b1c4cbda4eac17d807038e9aad9f9caf94cfede121c1a',
+  hash: '1057ff85f6365f578a50894b3830fbdc8b588c2eb6944f269ef183c3ead43a22',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -743,6 +754,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
     BootedShape,
     PlannedShape,
     RunShape,
+    SynchronizedShape,
     ReconfiguredShape,
     CompareParametersShape,
     BreakShape,
@@ -809,7 +821,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:260 */
+/** spec/cluster/models/world.mu:263 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -851,7 +863,21 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   } else if (wish === 'Shutdown') {
     x.emit(Ask$({ kind: 'Ask', id, order: Retire$({ kind: 'Retire' }) }))
   } else if (wish === 'Cleanup') {
-    x.emit(Ask$({ kind: 'Ask', id, order: CleanUp$({ kind: 'CleanUp', resource: 'web' }) }))
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
+      order: CleanUp$({
+        kind: 'CleanUp',
+        cleanup: CleanupRequest$({
+          resource: 'web',
+          node: null,
+          alone: false,
+          refresh: true,
+          task: null,
+          interval: null,
+        }),
+      }),
+    }))
   } else if (wish === 'Grant') {
     x.emit(Ask$({
       kind: 'Ask',
@@ -873,18 +899,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:288 */
+/** spec/cluster/models/world.mu:291 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '289:66'), '289:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '292:66'), '292:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:285 */
+/** spec/cluster/models/world.mu:288 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -894,9 +920,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:284) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:287) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '284:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '287:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -910,9 +936,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 261, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 289, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 289, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 264, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 292, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 292, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -927,13 +953,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:250)
+ * (spec/cluster/models/world.mu:253)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: 'e844f0a17e36576aadde3a2ed900aa203a0b4bd069d1038c94d776e4b55f7d4c',
+  hash: 'b7cc703fa05d380573daabf8f298eef00c7c10071d3f228a325051088185dbea',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -987,7 +1013,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:300 */
+/** spec/cluster/models/world.mu:303 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -996,13 +1022,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:303 */
+/** spec/cluster/models/world.mu:306 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:304 */
+/** spec/cluster/models/world.mu:307 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1014,9 +1040,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 301, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 303, column: 49, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 304, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 304, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 306, column: 49, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 307, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1028,12 +1054,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:296 */
+/** spec/cluster/models/world.mu:299 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '1493a67670d8d7cc78f7f03dc4021f28b3f653ad5358a054e3f3684a15b35f51',
+  hash: '8b005c5fc856f43b322313f3fe12dcab4320247c22266d7431f244ac690baa3e',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

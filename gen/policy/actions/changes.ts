@@ -153,9 +153,21 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work2
   }
+  const change = history.changedSinceStart
+  matched: {
+    if (change !== null) {
+      if (change !== 'Unrecorded') {
+        work2 = clearFailCountIfAny(reloadOrRestart(work2, r, h, change), r, h)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
   for (const i of indices(history.outcomes).items) {
     if (i >= since) {
-      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '81:52'))
+      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '84:52'))
     }
   }
   return work2
@@ -163,12 +175,12 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/actions/changes.mu:86)
+ * (spec/policy/actions/changes.mu:89)
  */
 export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '87:6').failed ||
-    itemAt(given2.hosts, h, '87:35').unclean ||
-    !itemAt(given2.hosts, h, '87:65').online) {
+  if (itemAt(given2.resources, r, '90:6').failed ||
+    itemAt(given2.hosts, h, '90:35').unclean ||
+    !itemAt(given2.hosts, h, '90:65').online) {
     return given2
   }
   const work = orderTasks(ensureAction(given2, r, taskKey('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -177,12 +189,12 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:96)
+ * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:99)
  */
 export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '97:18')
+  const resource = itemAt(given2.resources, r, '100:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '99:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '102:43').maintenance)) {
     return cancelAfterStop(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -203,7 +215,7 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:123)
+ * (spec/policy/actions/changes.mu:126)
  */
 export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
@@ -211,7 +223,7 @@ export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:128) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:131) */
 export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
@@ -222,16 +234,16 @@ export function cancelAfterStop(given2: Work_, r: number, h: number, interval: n
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:134) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:137) */
 export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '137:8').removed) {
+    if (itemAt(work2.resources, r, '140:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '139:12').online &&
+        if (itemAt(work2.hosts, h, '142:12').online &&
           unexpiredFailCount(work2, r, h, failureTimeoutOf(work2, r)).count > 0) {
           const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
           work2 = addOrdering(
@@ -248,8 +260,8 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 }
 
 /**
- * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
- * restarted. A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:150)
+ * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
+ * (spec/policy/actions/changes.mu:152)
  */
 export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -257,25 +269,30 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '154:5'), { anew: true }), '154:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '156:5'), { anew: true }), '156:5'),
     })
     return work
   }
-  const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '158:17').device
+  return reloadOrRestart(given2, r, h, o.parameters)
+}
+
+/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:163) */
+export function reloadOrRestart(given2: Work_, r: number, h: number, change: Change): Work_ {
+  const reloads = change === 'Reloadable'
+  const work = itemAt(given2.resources, r, '165:17').device
     ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
-    ? scheduleReload(work2, r, h)
-    : setReason(ensureAction(work2, r, taskKey('Start'), null, false), Redefined$({ kind: 'Redefined' }))
+    ? scheduleReload(work, r, h)
+    : setReason(ensureAction(work, r, taskKey('Start'), null, false), Redefined$({ kind: 'Redefined' }))
 }
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:165)
+ * (spec/policy/actions/changes.mu:172)
  */
 export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '166:18')
+  const resource = itemAt(given2.resources, r, '173:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

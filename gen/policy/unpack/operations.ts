@@ -42,11 +42,11 @@ export type Reading_ = Rec & {
 
 /**
  * `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
- * (spec/policy/unpack/operations.mu:88)
+ * (spec/policy/unpack/operations.mu:89)
  */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
 
-/** An entry's status and exit code after remapping. (spec/policy/unpack/operations.mu:136) */
+/** An entry's status and exit code after remapping. (spec/policy/unpack/operations.mu:137) */
 export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
 
 export const ReadingShape: RecordShape = {
@@ -174,10 +174,11 @@ export function affectsState(task: string): boolean {
     task === 'promote' ||
     task === 'demote' ||
     task === 'migrate_to' ||
-    task === 'migrate_from'
+    task === 'migrate_from' ||
+    task === 'asyncmon'
 }
 
-/** spec/policy/unpack/operations.mu:85 */
+/** spec/policy/unpack/operations.mu:86 */
 export function isSuccess(code: number): boolean {
   return code === ok || code === notRunning || code === runsPromoted
 }
@@ -185,22 +186,22 @@ export function isSuccess(code: number): boolean {
 /**
  * Applies failure-timeout to an entry. It expires only once the fail count has expired. With fencing and a reconnect_interval, a
  * connection's recurring monitor does not expire until its node has been fenced.
- * (spec/policy/unpack/operations.mu:92)
+ * (spec/policy/unpack/operations.mu:93)
  */
 export function expiryOf(given2: Reading_, o: Outcome): Age {
   if (o.status === statusNotInstalled) {
     return Age$({ over: false, clears: false })
   }
   const timeout = failureTimeoutOf(given2.work, given2.r)
-  const resource = itemAt(given2.work.resources, given2.r, '95:18')
+  const resource = itemAt(given2.work.resources, given2.r, '96:18')
   const awaitsFencing = resource.pause > 0 &&
     given2.work.options.fencing &&
     o.interval > 0 &&
-    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '101:24').fenced : false)
+    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '102:24').fenced : false)
   const old = !awaitsFencing &&
     timeout > 0 &&
     o.changed !== null &&
-    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '104:95')
+    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '105:95')
   const failCount = failCountOn(given2.work, given2.r, given2.h).count
   const unexpiredCount = unexpiredFailCount(given2.work, given2.r, given2.h, timeout).count
   const over = old && (failCount === 0 || unexpiredCount === 0)
@@ -212,7 +213,7 @@ export function expiryOf(given2: Reading_, o: Outcome): Age {
 
 /**
  * Whether the last failure is a start or monitor whose parameters have since changed.
- * (spec/policy/unpack/operations.mu:116)
+ * (spec/policy/unpack/operations.mu:117)
  */
 export function parametersChangedSinceFailure(given2: Reading_, o: Outcome): boolean {
   return o.latest &&
@@ -221,43 +222,43 @@ export function parametersChangedSinceFailure(given2: Reading_, o: Outcome): boo
     o.parameters !== 'Unrecorded'
 }
 
-/** spec/policy/unpack/operations.mu:119 */
+/** spec/policy/unpack/operations.mu:120 */
 export function scheduleClearFailCount(given2: Reading_): Reading_ {
   return alter(given2, { work: ensureAction(given2.work, given2.r, taskKey('ClearFailures'), given2.h, false).work })
 }
 
-/** spec/policy/unpack/operations.mu:122 */
+/** spec/policy/unpack/operations.mu:123 */
 export function setRole(given2: Reading_, role: number): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '124:3'), { role }), '124:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '125:3'), { role }), '125:3'),
   })
   return alter(given2, { work })
 }
 
 /**
  * The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself.
- * (spec/policy/unpack/operations.mu:129)
+ * (spec/policy/unpack/operations.mu:130)
  */
 export function banTarget(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '129:54').unique ? r : topOf(work, r)
+  return itemAt(work.resources, r, '130:54').unique ? r : topOf(work, r)
 }
 
 /**
  * Sets the role to Unpromoted in a promotable clone, and otherwise to Started.
- * (spec/policy/unpack/operations.mu:132)
+ * (spec/policy/unpack/operations.mu:133)
  */
 export function setRunningRole(given2: Reading_): Reading_ {
   return setRole(
     given2,
-    itemAt(given2.work.resources, topOf(given2.work, given2.r), '133:21').promotable ? unpromoted : started,
+    itemAt(given2.work.resources, topOf(given2.work, given2.r), '134:21').promotable ? unpromoted : started,
   )
 }
 
 /**
  * Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
- * (spec/policy/unpack/operations.mu:139)
+ * (spec/policy/unpack/operations.mu:140)
  */
 export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Meaning {
   if (isMaskedProbeFailure(given2, o)) {
@@ -271,7 +272,7 @@ export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Mea
     return Meaning$({ reading: given2, status: o.status, code })
   }
   const usual: number = o.expected >= 0 && code === o.expected ? statusDone : 4
-  const managed = itemAt(given2.work.resources, given2.r, '151:17').managed
+  const managed = itemAt(given2.work.resources, given2.r, '152:17').managed
   if (code === ok) {
     return Meaning$({ reading: given2, status: isProbe(o) ? statusDone : usual, code })
   }
@@ -299,21 +300,21 @@ export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Mea
 
 /**
  * Records that the resource is cleanly stopped, which cancels any outstanding recovery.
- * (spec/policy/unpack/operations.mu:178)
+ * (spec/policy/unpack/operations.mu:179)
  */
 export function markStopped(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '180:3'), { role: stopped }), '180:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '181:3'), { role: stopped }), '181:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '181:3'), { next: unknown_ }),
-      '181:3',
+      alter(itemAt(work.resources, key2, '182:3'), { next: unknown_ }),
+      '182:3',
     ),
   })
   return alter(given2, { work, remedy: 'ignore' })
@@ -321,7 +322,7 @@ export function markStopped(given2: Reading_): Reading_ {
 
 /**
  * Blocks a resource whose stop failed with a hard error, if its node cannot be fenced.
- * (spec/policy/unpack/operations.mu:186)
+ * (spec/policy/unpack/operations.mu:187)
  */
 export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
   if (o.task !== 'stop' || mayFence(given2.work, given2.h)) {
@@ -330,15 +331,15 @@ export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '189:3'), { managed: false }), '189:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '190:3'), { managed: false }), '190:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '190:3'), { blocked: true }),
-      '190:3',
+      alter(itemAt(work.resources, key2, '191:3'), { blocked: true }),
+      '191:3',
     ),
   })
   return alter(given2, { work })
@@ -346,7 +347,7 @@ export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
 
 /**
  * Applies a masked probe failure: the resource counts as stopped, and is banned from the node.
- * (spec/policy/unpack/operations.mu:195)
+ * (spec/policy/unpack/operations.mu:196)
  */
 export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
   const seen = applySuccess(given2, o, o.expected)
@@ -357,7 +358,7 @@ export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
 
 /**
  * Applies a pending operation, unless a failure of the same operation is at least as recent.
- * (spec/policy/unpack/operations.mu:203)
+ * (spec/policy/unpack/operations.mu:204)
  */
 export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   const newer: boolean = given(
@@ -377,8 +378,8 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
         resources: replaceAt(
           replay.work.resources,
           key,
-          alter(itemAt(replay.work.resources, key, '212:5'), { starting: true }),
-          '212:5',
+          alter(itemAt(replay.work.resources, key, '213:5'), { starting: true }),
+          '213:5',
         ),
       }),
     })
@@ -389,7 +390,7 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   const t = nodeNamed(given2.work, o.target)
   matched: {
     if (t !== null) {
-      if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '217:46').unclean) {
+      if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '218:46').unclean) {
         replay = alter(replay, { work: ensureAction(replay.work, given2.r, taskKey('Stop'), t, false).work })
         break matched
       }
@@ -399,15 +400,15 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
       break matched
     }
   }
-  if (itemAt(replay.work.resources, given2.r, '221:6').pendingAt === null && !isProbe(o)) {
+  if (itemAt(replay.work.resources, given2.r, '222:6').pendingAt === null && !isProbe(o)) {
     const key2 = given2.r
     replay = alter(replay, {
       work: alter(replay.work, {
         resources: replaceAt(
           replay.work.resources,
           key2,
-          alter(itemAt(replay.work.resources, key2, '222:5'), { pendingAt: given2.h }),
-          '222:5',
+          alter(itemAt(replay.work.resources, key2, '223:5'), { pendingAt: given2.h }),
+          '223:5',
         ),
       }),
     })
@@ -415,7 +416,7 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   return replay
 }
 
-/** Applies a successful operation. (spec/policy/unpack/operations.mu:228) */
+/** Applies a successful operation. (spec/policy/unpack/operations.mu:229) */
 export function applySuccess(given2: Reading_, o: Outcome, code: number): Reading_ {
   if (code === notInstalled || isMaskedProbeFailure(given2, o)) {
     return setRole(given2, stopped)
@@ -423,7 +424,7 @@ export function applySuccess(given2: Reading_, o: Outcome, code: number): Readin
   if (code === notRunning) {
     return clearRecovery(given2)
   }
-  const role = itemAt(given2.work.resources, given2.r, '231:14').role
+  const role = itemAt(given2.work.resources, given2.r, '232:14').role
   const it = o.task
   if (it === 'monitor') {
     const f = given2.failure
@@ -448,7 +449,7 @@ export function applySuccess(given2: Reading_, o: Outcome, code: number): Readin
 
 /**
  * Cancels the recovery from an earlier failure after a success. The on-fail values stop, ban, standby and fence remain in force.
- * (spec/policy/unpack/operations.mu:249)
+ * (spec/policy/unpack/operations.mu:250)
  */
 export function clearRecovery(given2: Reading_): Reading_ {
   const onFail = given2.remedy
@@ -458,26 +459,26 @@ export function clearRecovery(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '255:3'), { next: unknown_ }), '255:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '256:3'), { next: unknown_ }), '256:3'),
   })
   return alter(given2, { work, remedy: 'ignore' })
 }
 
 /**
  * Marks the managed connection of the node as failed, after an operation could not reach its executor.
- * (spec/policy/unpack/operations.mu:260)
+ * (spec/policy/unpack/operations.mu:261)
  */
 export function failConnection(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
-  const c = itemAt(work.hosts, given2.h, '262:6').connection
+  const c = itemAt(work.hosts, given2.h, '263:6').connection
   matched: {
     if (c !== null) {
-      if (itemAt(work.resources, c, '262:52').managed) {
+      if (itemAt(work.resources, c, '263:52').managed) {
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '263:5'), { failed: true }), '263:5'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '264:5'), { failed: true }), '264:5'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '264:5'), { stops: true }), '264:5'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '265:5'), { stops: true }), '265:5'),
         })
         break matched
       }
@@ -491,7 +492,7 @@ export function failConnection(given2: Reading_): Reading_ {
 
 /**
  * Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
- * fatal error bans it from all nodes. (spec/policy/unpack/operations.mu:271)
+ * fatal error bans it from all nodes. (spec/policy/unpack/operations.mu:272)
  */
 export function applyFailure(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
   return nested(
@@ -509,8 +510,8 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
             resources: replaceAt(
               replay.work.resources,
               key,
-              alter(itemAt(replay.work.resources, key, '278:5'), { ignoresFailures: true }),
-              '278:5',
+              alter(itemAt(replay.work.resources, key, '279:5'), { ignoresFailures: true }),
+              '279:5',
             ),
           }),
         })
@@ -536,13 +537,13 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
       }
       return replay2
     },
-    '271:1',
+    '272:1',
   )
 }
 
 /**
  * Records a failure and its on-fail value, and sets the current and next role accordingly. A failed stop bans the resource from the
- * node. (spec/policy/unpack/operations.mu:298)
+ * node. (spec/policy/unpack/operations.mu:299)
  */
 export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail: string): Reading_ {
   let replay: Reading_ = alter(given2, {
@@ -567,8 +568,8 @@ export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail
           resources: replaceAt(
             replay.work.resources,
             r,
-            alter(itemAt(replay.work.resources, r, '314:30'), { next: stopped }),
-            '314:30',
+            alter(itemAt(replay.work.resources, r, '315:30'), { next: stopped }),
+            '315:30',
           ),
         }),
       })
@@ -578,19 +579,19 @@ export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail
   }
   if (isProbe(o) && code === notInstalled) {
     replay = setRole(replay, stopped)
-  } else if (itemAt(replay.work.resources, r, '320:13').role < started) {
+  } else if (itemAt(replay.work.resources, r, '321:13').role < started) {
     replay = setRunningRole(replay)
   }
-  const waitsToReconnect = onFail === 'reset' && itemAt(replay.work.resources, r, '323:48').pause > 0
+  const waitsToReconnect = onFail === 'reset' && itemAt(replay.work.resources, r, '324:48').pause > 0
   const after: number = waitsToReconnect ? stopped : roleAfter(o.task, onFail)
-  if (after !== started && itemAt(replay.work.resources, r, '325:27').next < after) {
+  if (after !== started && itemAt(replay.work.resources, r, '326:27').next < after) {
     replay = alter(replay, {
       work: alter(replay.work, {
         resources: replaceAt(
           replay.work.resources,
           r,
-          alter(itemAt(replay.work.resources, r, '326:5'), { next: after }),
-          '326:5',
+          alter(itemAt(replay.work.resources, r, '327:5'), { next: after }),
+          '327:5',
         ),
       }),
     })

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '9c3ba049be9cca7b7dea077e7bf3d457ba1fd50ead1d6c8b7be5ee1cb86d6282',
+  hash: 'd069bace543b63f82513ee04c04f7e2d0b823b297fc9f3acb9a6b9ab77e297b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'eac5233ebc532a9fb025d8058b0ce75b3332d3c1cb2a4e54def658652f5cef5a',
+  hash: '2752b1149c7efe7529e1f5136fd456ff0c6000582a1e0bfc90f5c852499238d8',
   config: settings.fields,
   phases: [],
   state: rules.state,

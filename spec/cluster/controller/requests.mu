@@ -3,23 +3,24 @@
 /// All members receive these inputs at the same point of the total order. An input that changes the scheduler's input aborts the
 /// transition.
 
-use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, withFailuresCleared, afterCleanup,
-  keptByCleanup, withOutdatedParameters
+use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor, withOutdatedParameters
 use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, withNodeHistory
 use cluster/progress: indexOf
 use cluster/recovery: lineage
 use cluster/steps: withHostsRemapped, runScheduler
-use cluster/ticket-loss: underDeadman
-use cluster/messages: Cluster, Announce, ParametersCompared, Reconfigured, ApplyRequest, TicketsChanged,
-  AttributesChanged, FencingOrdered
+use cluster/cleanup: CleanupRequest, afterCleanup, resourcesOf
+use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged, FencingOrdered
 
 part of Controller {
   on ApplyRequest(order, from) in Acting {
     match order {
       RequestShutdown => beginShutdown(from)
-      CleanUp(resource) => cleanUp(resource, online())
-      CleanUpOn(resource, node) => cleanUp(resource, online() & { node })
+      CleanUp(cleanup) => cleanUp(cleanup)
+      FailResource(resource, node) where node in keys(replica.cluster.hosts & online()) => failResource(
+        resource,
+        replica.cluster.hosts[node]
+      )
       ConfirmFenced(node) where node not in online() => recordFenced(node)
       Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from)
       SetTicket(ticket, granted, standby) => trackTicketStop(ticket, standby or not granted)
@@ -43,41 +44,25 @@ part of Controller {
     emit FencingOrdered(node, request: request, origin: origin)
   }
 
-  /// Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
-  /// The resource need not be configured any more.
-  routine cleanUp(resource: text, nodes: set<Node>) {
-    let cib = replica.cluster.cib
-    let names =
-      { resource }
-        + {
-          cib.resources[e].name
-          for e in indices(cib.resources)
-          where exists p in lineage(cib, e): cib.resources[p].name == resource
-        }
-    for name in names {
-      if self in nodes { own := withFailuresCleared(own, name) }
-      for _, h in replica.cluster.hosts & nodes {
-        setHostHistory(h, withFailuresCleared(hostHistory(h), name))
-        commandSatellite(h, ResetFailCounts(name))
-      }
+  routine cleanUp(cleanup: CleanupRequest) {
+    let names = resourcesOf(cleanup, replica.cluster.cib)
+    let nodes = { n for n in online() where cleanup.node ?? n == n }
+    if self in nodes { own := afterCleanup(own, cleanup, names) }
+    for _, h in replica.cluster.hosts & nodes {
+      setHostHistory(h, afterCleanup(hostHistory(h), cleanup, names))
+      commandSatellite(h, ApplyCleanup(cleanup, names: names))
     }
-    cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }
     abortTransition("a resource was cleaned up")
   }
 
-  /// Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
-  /// resource could be removed or changed in between, and would never be found.
-  routine eraseHistories() {
-    let cib = replica.cluster.cib
-    own := afterCleanup(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)
-    for n, h in replica.cluster.hosts & keys(cleanups) {
-      commandSatellite(
-        h,
-        EraseHistories(names: cleanups[n], kept: keptByCleanup(hostHistory(h), cleanups[n], underDeadman(cib), cib))
-      )
-      setHostHistory(h, afterCleanup(hostHistory(h), cleanups[n], underDeadman(cib), cib))
-    }
-    cleanups := cleanups & inGracePeriod
+  /// The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
+  routine failResource(resource: text, host: int) {
+    for history in [
+      h
+      for h in hostHistory(host).histories
+      where h.name == resource
+    ] { beginOperation(host, jobFor(history, "asyncmon", 0), None) }
+    abortTransition("an operator has reported a failure")
   }
 
   /// Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
@@ -98,10 +83,6 @@ part of Controller {
     attributes := written
     abortTransition("the transient attributes have changed")
     if phase == Acting { afterEvent() }
-  }
-
-  on ParametersCompared(place: asked, reloadable: instances) {
-    emit Announce(msg: CanReload(asked, instances: instances))
   }
 
   on Reconfigured(cluster, changed) {
@@ -145,10 +126,6 @@ part of Controller {
     if given.hosts != before.hosts {
       steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
       index := indexOf(steps)
-    }
-    if changed != {} {
-      comparing := {}
-      reloadable := {}
     }
     abortTransition("the configuration has changed")
     replica.cluster := given with { cib: cib }

@@ -3,7 +3,7 @@
 /// A node multicasts the results of its own operations. Every member records a delivered result in its replica, finishes the matching
 /// step, and aborts the transition if the result was not expected.
 
-use cluster/outcomes: Job, AgentResult, Instance, mustRecord, isProbe, withUnfencedMark, failed
+use cluster/outcomes: Job, AgentResult, historyOf, mustRecord, isProbe, withUnfencedMark, failed
 use cluster/fencer: FencingOver
 use cluster/migration: arrivals, concerns, isReprobe
 use cluster/peers: asFenced
@@ -25,23 +25,16 @@ part of Controller {
         let reprobe = exists id in mine: isReprobe(steps[id])
         finish(mine)
         if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
-        if from in keys(reloadable) { followReload(from, job) }
+        // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
+        if job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) {
+          abortTransition("a demotion has replaced a reload")
+        }
         when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
         // The graph did not expect an action of an earlier transition, a failure, or a probe that finds the resource active.
         if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
           abortTransition("an operation had an unexpected result")
         }
       }
-    }
-  }
-
-  /// Removes a reloaded instance from `reloadable`, and aborts the transition if the instance was demoted instead.
-  routine followReload(node: Node, job: Job) {
-    let instance = Instance(name: job.name, number: job.number)
-    if job.task == "reload-agent" { reloadable[node] := reloadable[node] - { instance } }
-    // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
-    if job.task == "demote" and instance in reloadable[node] {
-      abortTransition("a demotion has replaced a reload")
     }
   }
 

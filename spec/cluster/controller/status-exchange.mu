@@ -71,7 +71,7 @@ part of Controller {
       panics: cib.panics,
       now: cib.now,
       own: own,
-      cleanups: get(cleanups, self) ?? {},
+      rebooting: rebooting,
       unprobed: keys(inherited),
       absences: absences,
       seen: seen - members
@@ -117,7 +117,6 @@ part of Controller {
       }
     }
     asOf := seen
-    cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }
     doubted := doubts
     doubts := {}
     cib.now := max([r.now for _, r in reports])
@@ -139,7 +138,6 @@ part of Controller {
       fresh: false,
       panics: false,
       own: if listed then emptyHistory else report.own,
-      cleanups: {},
       absences: {},
       seen: {}
     }

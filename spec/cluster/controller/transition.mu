@@ -3,24 +3,27 @@
 /// `afterEvent` runs after each event. If the transition is aborted and its actions have ended, `computeTransition` runs the scheduler.
 /// `advance` then fires the steps whose predecessors have finished. Every member tracks every step, and executes only its own.
 
+use policy/cib: Cib
 use policy/values: durationValue
-use cluster/outcomes: Job, NodeHistory, sameResource, withPendingOperation, withFailuresCleared, withoutHistory,
-  withoutMonitor, busy, cancelsMonitors, outcomesOf
+use cluster/outcomes: Job, NodeHistory, nodeHistoryOf, sameResource, withPendingOperation, withFailuresCleared,
+  withoutHistory, withoutMonitor, busy, cancelsMonitors, isMonitorEntry, isProbe, outcomesOf, withTransientValue
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
-use cluster/migration: hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations
-use cluster/peers: activeIn, asShutDown, isOnline
+use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations
+use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
-use cluster/reload: outdatedOn, withReloads
+use cluster/cleanup: ownProbesDue, withoutCleanedUp
+use cluster/probes-first: probesFirst
+use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, promotingAfterProbes, readySteps,
-  unabortable, withoutDoubtfulStarts
+use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, unabortable,
+  withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
-  isVacated
+  isVacated, underDeadman
 use cluster/nodelist: RosterChanged
-use cluster/messages: CompareParameters, SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing,
-  Planned, Execute, CancelRecurring, Drain, RemotesSettled, withTransientAttributes, shutdownBarrierId
+use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
+  CancelRecurring, Drain, RemotesSettled, booleanValue, withTransientAttributes, shutdownBarrierId
 
 part of Controller {
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
@@ -49,8 +52,8 @@ part of Controller {
     when not awaitingNodes else "the starting cluster still waits for its nodes"
     if aborted { fireUnabortable() }
     when not awaitingSatellites else "satellites have yet to report"
-    if aborted and config.reloads and not underWay() { compareParameters() }
-    if aborted and (not underWay() and comparing == {} or mayRunWithoutTicket(replica.cluster.cib)) {
+    if aborted and not underWay() { examineResources() }
+    if aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib)) {
       computeTransition()
     }
     if aborted {
@@ -122,14 +125,13 @@ part of Controller {
     }
   }
 
-  /// Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
-  routine compareParameters() {
-    for n, h in replica.cluster.hosts & members - keys(reloadable) - keys(comparing) {
-      let instances = outdatedOn(replica.cluster.cib.nodes[h])
-      if instances != {} {
-        comparing[n] := replica.place
-        if n == self { emit CompareParameters(place: replica.place, instances: instances) }
-      }
+  /// Begins the operations whose results the scheduler needs: comparisons of parameters, and after them the controller's own probes.
+  routine examineResources() {
+    let cib = replica.cluster.cib
+    for h in [h for h in indices(cib.nodes) where isOnline(cib.nodes[h])] {
+      let comparisons = comparisonsDue(hostHistory(h))
+      for job in if comparisons != [] then comparisons
+      else ownProbesDue(hostHistory(h), cib, underDeadman(cib)) { beginOperation(h, job, None) }
     }
   }
 
@@ -140,25 +142,37 @@ part of Controller {
     emit FencingNeeded(requests)
   }
 
+  /// The scheduler's input. The nodes in `away` are satellites in their grace period.
+  fn schedulerInput(given: Cib, away: set<int>): Cib {
+    var cib = withSafeMigrations(asLastReported(given, away))
+    for _, h in replica.cluster.hosts
+      & beingRebooted() {
+      cib.nodes[h] := withNodeHistory(
+        cib.nodes[h],
+        withTransientValue(nodeHistoryOf(cib.nodes[h]), "standby", Some(booleanValue(true)))
+      )
+    }
+    return cib
+  }
+
   /// Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
-  /// `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
+  /// `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
   /// a ticket has been lost, and only the urgent steps are taken.
   routine computeTransition() {
-    partial := underWay()
-    if cleanups != {} and not partial { eraseHistories() }
+    let urgent = underWay()
     let cluster = withTransientAttributes(replica.cluster, attributes)
     let away = toSet(values(cluster.hosts & inGracePeriod))
-    var cib = withSafeMigrations(asLastReported(cluster.cib, away))
-    for n, h in cluster.hosts & keys(reloadable) {
-      cib.nodes[h] := withReloads(cib.nodes[h], reloadable[n])
-    }
+    let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
     aborted := false
     let assumed = assumingPromoted(cib)
-    let transition = runScheduler(if partial then assumingActive(assumed) else assumed)
-    let probing = promotingAfterProbes(canonicalSteps(transition))
-    let all = afterOpposites(probing, cib)
-    steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    let transition = runScheduler(if urgent then assumingActive(assumed) else assumed)
+    let all = afterOpposites(canonicalSteps(transition), cib)
+    steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     if away != {} { steps := independentOf(steps, transition.work, away) }
+    let count = size(steps)
+    if not urgent { steps := probesFirst(steps, transition.work, probesMayFindActive()) }
+    partial := urgent or size(steps) < count
+    let deferred = { s.action for _, s in all } - { s.action for id, s in steps where id >= 0 }
     if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
     if not partial { steps := withReprobes(steps, transition.work, doubted) }
     exposed := doubted != {} and hasUnfenced(all, transition.work)
@@ -169,7 +183,7 @@ part of Controller {
     unabortableSteps := unabortable(steps, transition.work)
     delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
     for ticket, done in vacant {
-      vacant[ticket] := not partial and isVacated(transition.work, all, ticket)
+      vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
     if handsOver(transition.work, steps) { partial := true }
@@ -177,15 +191,20 @@ part of Controller {
       None => {
         barred := { r.name for r in cib.resources }
         if remotes != {} {
-          emit Planned(transition, host: -1, cluster: cluster, place: replica.place)
+          emit Planned(transition, host: -1, cluster: cluster, place: replica.place, deferred: deferred)
         }
       }
       Some(h) => {
         barred := barredOn(transition.work, h)
-        emit Planned(transition, host: h, cluster: cluster, place: replica.place)
+        emit Planned(transition, host: h, cluster: cluster, place: replica.place, deferred: deferred)
       }
     }
   }
+
+  /// Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
+  fn probesMayFindActive(): bool =
+    (exists _, report in reports: report.unprobed != {})
+      or exists h in indices(replica.cluster.cib.nodes): exists history in hostHistory(h).histories: history.cleanedUp
 
   fn requestFor(host: int, action: text): Request =
     Request(
@@ -197,10 +216,32 @@ part of Controller {
       succeeded: {}
     )
 
-  /// A history with the operation of step `id` recorded as pending.
-  fn withPendingStep(before: NodeHistory, id: int, job: Job): NodeHistory =
-    if id in routes then withMigrationRoute(withPendingOperation(before, job), job, routes[id], replica.cluster.cib)
-    else withPendingOperation(before, job)
+  /// A history with an operation recorded as pending. Half of a migration has a `route`.
+  fn withPending(before: NodeHistory, job: Job, route: Route?): NodeHistory = match route {
+    Some(given) => withMigrationRoute(withPendingOperation(before, job), job, given, replica.cluster.cib)
+    None => withPendingOperation(before, job)
+  }
+
+  /// Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
+  routine beginOperation(h: int, job: Job, id: int?) {
+    let route = get(routes, id ?? -1)
+    let action = if id == None then -1 else steps[id ?? 0].action
+    abandonMonitors(h, job)
+    setHostHistory(h, withPending(hostHistory(h), job, route))
+    if h in remotes {
+      commandSatellite(h, BeginJob(job, action: action, fatal: isStartFailureFatal()))
+    }
+    if route != None { doubted := doubted + { job.name } }
+    for n, report in reports {
+      if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
+        reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
+      }
+    }
+    when Some(h) == place() else "another node runs it"
+    own := withPending(own, job, route)
+    inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }
+    emit Execute(job, action: action)
+  }
 
   /// Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
   /// `steps` until their result is delivered; all other steps finish at once.
@@ -218,23 +259,7 @@ part of Controller {
       withBegun(index, id, step.command)
     }
     match step.command {
-      RunOperation(h, job) => {
-        abandonMonitors(h, job)
-        setHostHistory(h, withPendingStep(hostHistory(h), id, job))
-        if h in remotes {
-          commandSatellite(h, BeginJob(job, action: step.action, fatal: isStartFailureFatal()))
-        }
-        if id in routes { doubted := doubted + { job.name } }
-        for n, report in reports {
-          if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
-            reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
-          }
-        }
-        when Some(h) == place() else "another node runs it"
-        own := withPendingStep(own, id, job)
-        inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }
-        emit Execute(job, action: step.action)
-      }
+      RunOperation(h, job) => beginOperation(h, job, Some(id))
       CancelOperation(h, job) => {
         setHostHistory(h, withoutMonitor(hostHistory(h), job))
         commandSatellite(h, CancelJob(job))
@@ -274,8 +299,10 @@ part of Controller {
   /// Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
   /// has matched two instances of an anonymous clone to the same resource on a node.
   routine abandonMonitors(host: int, job: Job) {
-    when cancelsMonitors(job) and exists o in outcomesOf(hostHistory(host), job): o.status == -1 and o.interval > 0
-      else "no monitor is pending"
+    let monitors = [o for o in outcomesOf(hostHistory(host), job) where isMonitorEntry(o)]
+    // A probe that the controller has added may cancel a monitor that the graph takes for running.
+    if isProbe(job) and monitors != [] { partial := true }
+    when cancelsMonitors(job) and exists o in monitors: o.status == -1 else "no monitor is pending"
     for command, ids in index.flying {
       if command is RunOperation(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
         finish(ids)

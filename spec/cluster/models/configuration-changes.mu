@@ -105,22 +105,22 @@ model ChangeInFlight of ClusterGuarantees {
   world {
     operator Command(wish in { Redefine }) at members <= 2
   }
-  always takesEffect: 1.idle implies not 1.redefined
+  always takesEffect: 1.idle implies not 1.outdated
   expect holds, distinct 116
 }
 
 /// A wrong parameter is corrected. The transition that clears the failure still includes the ban that the failure caused.
 model ChangeCorrects of ChangeInFlight {
   nodes members { Trials { misconfigured: true } }
-  always takesEffect: 1.idle implies not 1.redefined
+  always takesEffect: 1.idle implies not 1.outdated
   sometimes starts: 1.active
   expect holds, distinct 73
 }
 
 /// One change requires both a reload and a demotion.
 model ChangeDemotes of ChangeInFlight {
-  nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Controller { reloads: true } }
-  always takesEffect: 1.idle implies not 1.redefined
+  nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Trials { reloads: true } }
+  always takesEffect: 1.idle implies not 1.outdated
   sometimes demoted: Redefine in 1.acknowledged and 1.idle and 1.active and not 1.Trials.promoted
   expect holds, distinct 89
 }

@@ -1,26 +1,30 @@
 /// An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/reaction`).
 
-use policy/cib: Cib
-use survival/faults: asRecorded, cleanUpResources, withConfiguration
+use survival/faults: asRecorded, cleanUpResources
 use survival/fencer: Fencer
 use survival/reaction: executePlan, historyAt, maxTransitions, planOf, storeHistory
 use survival/situation: ClusterState, withNodeFlag
 use cluster/disruptions: Predicted, RoleChange, changesRole
 use cluster/messages: Clock, Cluster, Planned, RequestAnswered
-use cluster/outcomes: withOutdatedParameters
+use cluster/outcomes: NodeHistory
 use cluster/models/world: Command, OperatorRequest
 
 /// Makes a dry run of a request, and then the request itself.
 signal Preview(wish: OperatorRequest)
+
+fn needingRestart(own: NodeHistory): NodeHistory =
+  own with {
+    histories: [if h.name == "web" then h with { changedSinceStart: Some(Restarting) } else h for h in own.histories]
+  }
 
 /// The state in which a request on the first node leaves the cluster, before the cluster reacts.
 fn afterRequest(inout state: ClusterState, wish: OperatorRequest) {
   match wish {
     Cleanup => cleanUpResources(state, { "web" })
     Standby => state.cib.nodes[0] := withNodeFlag(state.cib.nodes[0], "standby", true)
-    _ => for h in indices(
-      state.cib.nodes
-    ) { storeHistory(state, h, withOutdatedParameters(historyAt(state, h), { "web" })) }
+    _ => for h in indices(state.cib.nodes) {
+      storeHistory(state, h, needingRestart(historyAt(state, h)))
+    }
   }
 }
 

@@ -2,6 +2,7 @@
 
 use policy/cib: ResourceEntry
 use policy/values: Value
+use cluster/cleanup: CleanupRequest
 use cluster/outcomes: Job, AgentResult
 use cluster/recovery: RecoveryHint
 use cluster/controller: Controller
@@ -70,7 +71,9 @@ machine GroupAgents {
     deaths := deaths + 1
   }
   on BaseBreaks { broken := true }
-  on Forgive { emit SubmitRequest(id: 1, order: CleanUp(resource: "base")) }
+  on Forgive {
+    emit SubmitRequest(id: 1, order: CleanUp(CleanupRequest(resource: Some("base"), alone: true)))
+  }
   on StepBack { emit SubmitRequest(id: 2, order: SetStandby(node: self, on: true)) }
 }
 

@@ -84,7 +84,7 @@ machine WatchdogPeers {
       panics: false,
       now: 0,
       own: emptyHistory,
-      cleanups: {},
+      rebooting: {},
       unprobed: {},
       absences: {},
       seen: seen - members

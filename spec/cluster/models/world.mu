@@ -6,9 +6,10 @@ use cluster/properties: Role, Activated, Deactivated, QuorumsIntersect
 use policy/values: merged, emptyContext, textValue
 use cluster/disruptions: Condition, ConditionChanged, TrueRole
 use cluster/outcomes: Job, AgentResult, Instance
+use cluster/cleanup: CleanupRequest
 use cluster/controller: Controller
 use cluster/messages: Cluster, RunAgent, AgentExited, SubmitRequest, RequestAnswered, Planned, Reconfigured,
-  CompareParameters, ParametersCompared, Inherited
+  Synchronized, CompareParameters, ParametersCompared, Inherited
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
@@ -89,6 +90,8 @@ machine Trials {
     broken: set<text> = {}
     /// Until the parameters change, a start fails as `not configured`, which bans the resource from every node.
     misconfigured: bool = false
+    /// The agent can reload its parameters.
+    reloads: bool = false
     /// The nodes on which `web` is promoted before the cluster starts.
     primaries: set<Node> = {}
   }
@@ -105,10 +108,8 @@ machine Trials {
   state {
     doing: Job? = None
     fails: bool = false
-    /// The parameters have changed since the last start was called.
-    redefined: bool = false
-    misconfigured: bool = config.misconfigured
-    /// The label of the parameters in the latest transition's CIB.
+    /// The label of the parameters in the CIB, and in that of the latest transition.
+    configured: text = ""
     planned: text = ""
     /// The resource has died, and the cluster has not acted on it since.
     died: bool = false
@@ -151,11 +152,7 @@ machine Trials {
       }
     }
     doing := Some(job)
-    if job.task == "start" and redefined { misconfigured := false }
-    if job.task in { "start", "reload-agent" } {
-      redefined := false
-      definition := planned
-    }
+    if job.task in { "start", "reload-agent" } { definition := planned }
     if job.task != "monitor" {
       died := false
       unconfirmed := 0
@@ -180,10 +177,16 @@ machine Trials {
     let condition = if known then Some(Condition(role: role, hasFailed: hasFailed, definition: definition)) else None
     emit ConditionChanged(machine: self, instance: Instance(name: "web", number: None), condition: condition)
   }
-  on Reconfigured(changed) {
-    if "web" in changed { redefined := true }
+  on Synchronized(cluster) { configured := labelIn(cluster) }
+  on Reconfigured(cluster) { configured := labelIn(cluster) }
+  /// Whether `web` runs with other parameters than the CIB has.
+  fn outdated(): bool = definition != configured
+  on CompareParameters(job) {
+    emit ParametersCompared(
+      job,
+      change: if not outdated() then Same else if config.reloads then Reloadable else Restarting
+    )
   }
-  on CompareParameters(place, instances) { emit ParametersCompared(place, reloadable: instances) }
   on takes { finish() }
   on Break {
     when doing is Some(_) else "it does nothing"
@@ -193,7 +196,7 @@ machine Trials {
   routine finish() {
     when doing is Some(job) else "it was stopped"
     doing := None
-    let refuses = misconfigured and job.task == "start"
+    let refuses = config.misconfigured and definition == "" and job.task == "start"
     let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
     if failing {
       fails := false
@@ -274,7 +277,7 @@ machine Console {
       Resume => replace(config.base)
       Standby => emit SubmitRequest(id, order: SetStandby(node: self, on: true))
       Shutdown => emit SubmitRequest(id, order: RequestShutdown)
-      Cleanup => emit SubmitRequest(id, order: CleanUp(resource: "web"))
+      Cleanup => emit SubmitRequest(id, order: CleanUp(CleanupRequest(resource: Some("web"), refresh: true)))
       Grant => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: true, standby: false))
       Lease => emit SubmitRequest(id, order: LeaseTicket(ticket: "shop", validFor: 10s, standby: false))
       Revoke => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: false, standby: false))

@@ -8,7 +8,7 @@ use cluster/models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCl
 
 /// A peer's request is repeated on the next ring, and reaches the next incarnation.
 mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
-  change `update.node == from or get(incarnations, update.node) == Some(since)` to `true`
+  change `update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)` to `true`
   caught by freshScore
 }
 

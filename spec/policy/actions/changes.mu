@@ -77,6 +77,9 @@ fn checkHistory(inout work: SchedulerState, r: int, h: int, history: History) {
     and no o in drop(history.entries, since): o.code == 0 or o.code == 8 or o.task == "start" {
     return
   }
+  if history.changedSinceStart is Some(change) and change != Unrecorded {
+    work := clearFailCountIfAny(reloadOrRestart(work, r, h, change), r, h)
+  }
   for i in indices(history.entries) {
     if i >= since { work := checkEntry(work, r, h, history.entries[i]) }
   }
@@ -145,8 +148,7 @@ fn clearOrphanFailCounts(inout work: SchedulerState) {
   }
 }
 
-/// Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
-/// restarted. A changed fence device also causes unfencing.
+/// Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
 fn handleParameterChange(given: SchedulerState, r: int, h: int, o: OpHistoryEntry): SchedulerState {
   if o.interval > 0 {
     let made = ensureAction(given, r, monitorKey(o.interval), Some(h), true)
@@ -154,7 +156,12 @@ fn handleParameterChange(given: SchedulerState, r: int, h: int, o: OpHistoryEntr
     work.actions[made.action].reschedule := true
     return work
   }
-  let reloads = o.parameters == Reloadable
+  return reloadOrRestart(given, r, h, o.parameters)
+}
+
+/// A changed fence device also causes unfencing.
+fn reloadOrRestart(given: SchedulerState, r: int, h: int, change: ParameterChange): SchedulerState {
+  let reloads = change == Reloadable
   let work = if given.resources[r].isFenceDevice then requireUnfencing(given, h, DeviceChanged(reloads)) else given
   return
     if reloads then scheduleReload(work, r, h)

@@ -81,6 +81,7 @@ fn affectsState(task: text): bool =
     or task == "demote"
     or task == "migrate_to"
     or task == "migrate_from"
+    or task == "asyncmon"
 
 fn isSuccess(code: int): bool = code == ok or code == notRunning or code == runsPromoted
 

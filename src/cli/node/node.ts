@@ -92,7 +92,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
           ...(satelliteList && { Parent: parentConfig(satelliteList) }),
           ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
           ...(cluster && {
-            Controller: { initial: cluster, reloads: true },
+            Controller: { initial: cluster },
             Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
           }),
         })

@@ -47,11 +47,13 @@ export function cleanup(resource: string | undefined, on: string | undefined): C
       }),
     propose: async (node, live) => {
       const status = await node<ResourcesStatus>({ do: 'resources' })
-      const known = resource === undefined ? status.resources : membersIn(status, resource)
+      const named = status.resources.find(one => one.name === resource)
+      const whole = named?.clone ?? named?.group ?? resource
+      const known = whole === undefined ? status.resources : membersIn(status, whole)
       const resources =
-        known.length > 0 || resource === undefined
+        known.length > 0 || whole === undefined
           ? known.map(one => one.name)
-          : membersOf(lineageOf(live, resource)[0]).map(idOf)
+          : membersOf(lineageOf(live, whole)[0]).map(idOf)
       return { cleanup: { resources, node: on && nameIn(live, on) } }
     },
   }

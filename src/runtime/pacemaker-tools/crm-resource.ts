@@ -1,8 +1,8 @@
 import { promoted as promotedRole } from '../../../gen/policy/state.ts'
-import { within } from '../../formats/cib/xml.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import { instancesOf } from '../../policy/edits/instances.ts'
 import { activeNodes, manualConstraints } from '../../policy/edits/placement.ts'
-import { idOf } from '../../policy/edits/tree.ts'
+import { idOf, lineageOf } from '../../policy/edits/tree.ts'
 import { exit, ToolError } from './exit.ts'
 import type { Parsed } from './options.ts'
 import { getValue, requireResource, setValue } from './resource-values.ts'
@@ -18,6 +18,7 @@ const commands = {
   clear: '-U --clear',
   cleanup: '-C --cleanup',
   refresh: '-R --refresh',
+  fail: '-F --fail',
   restart: '--restart',
   wait: '--wait',
 }
@@ -29,6 +30,8 @@ const options = {
   meta_attributes: '-m --meta',
   utilization: '-z --utilization',
   promoted: '--promoted --master',
+  operation: '-n --operation=',
+  interval: '-I --interval=',
   lifetime: '-u --lifetime=',
   expired: '-e --expired',
   timeout: '-T --timeout=',
@@ -54,7 +57,8 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
     await target.cluster().ask({ do: 'resources-wait', timeout: timeoutOf(flags.timeout) })
     return ''
   }
-  if (command === 'cleanup' || command === 'refresh') return report(await cleanUp(command, resource, node, target))
+  if (command === 'cleanup' || command === 'refresh')
+    return report(await cleanUp(command === 'refresh', resource, node, flags, target))
   // No constraint has a lifetime.
   if (command === 'clear' && 'expired' in flags) return ''
   if (resource === undefined) throw new ToolError(exit.usage, '--resource is required')
@@ -69,6 +73,8 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
       return report(await setValue(resource, kind, { name: flags.delete ?? '', value: null }, target))
     case 'locate':
       return locate(resource, flags, target)
+    case 'fail':
+      return fail(resource, node, target)
     case 'restart':
       if (activeNodes(target.withStatus(), { resource }).length === 0)
         throw new ToolError(exit.noSuchObject, `${resource} is not active, so it cannot be restarted`)
@@ -79,22 +85,27 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
   }
 })
 
-/** Without a resource, --cleanup applies to the failed resources, and --refresh to all. */
 async function cleanUp(
-  command: 'cleanup' | 'refresh',
+  refresh: boolean,
   resource: string | undefined,
   node: string | undefined,
+  flags: Flags,
   target: Target,
 ): Promise<string> {
-  const all = () => within(target.configuration(), 'configuration', 'resources')?.children ?? []
-  const named =
-    resource === undefined && command === 'refresh'
-      ? all()
-          .filter(one => one.name !== 'template')
-          .map(idOf)
-      : [resource]
-  for (const one of named) await target.cluster().ask({ do: 'resources-cleanup', resource: one, node })
+  const { operation, interval = '0' } = flags
+  const ms = readMs(interval)
+  if (ms === null) throw new ToolError(exit.usage, `--interval: ${interval} is not a duration`)
+  const only = operation !== undefined && !refresh && { operation, interval: ms }
+  await target.cluster().ask({ do: 'resources-cleanup', resource, node, refresh, alone: 'force' in flags, ...only })
   return `Cleaned up ${resource ?? 'all resources'} on ${node ?? 'all nodes'}\n`
+}
+
+async function fail(resource: string, node: string | undefined, target: Target): Promise<string> {
+  if (lineageOf(target.configuration(), resource)[0]?.name !== 'primitive')
+    throw new ToolError(exit.invalidParameter, `${resource} is not a primitive, and only a primitive can fail`)
+  if (node === undefined) throw new ToolError(exit.invalidParameter, '--node is required')
+  await target.cluster().ask({ do: 'resources-fail', resource, node })
+  return ''
 }
 
 function locate(resource: string, flags: Flags, target: Target): string | Output {

@@ -39,6 +39,20 @@ export const operatorVerbs = {
     epoch: optional(epoch),
     dryRun: optional(flag),
   },
+  /**
+   * Clears failures, and probes the resources again where they had failed. With `refresh`, which is the default if a resource is named,
+   * they are probed everywhere. Unless `alone` is set, a resource stands for its whole group or clone.
+   */
+  'resources-cleanup': {
+    resource: optional(printableName),
+    node,
+    refresh: optional(flag),
+    alone: optional(flag),
+    operation: optional(printableName),
+    interval: optional(integer(0, 2 ** 32)),
+  },
+  /** Records a failure of a primitive on a node, as if a monitor had found it. */
+  'resources-fail': { resource: printableName, node: text('a node name or id', /^[^\p{C}]{1,255}$/u) },
   /** Answers when the cluster has reacted to all earlier requests, and is idle. */
   'resources-wait': { timeout },
   /** Answers when the resource is active again. The restart continues if the client disconnects. */

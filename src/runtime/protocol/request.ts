@@ -51,8 +51,6 @@ export type ResourceRequest =
   | { readonly do: 'resources' }
   /** Replaces the cluster's CIB with the text in `cib`. */
   | { readonly do: 'resources-configure'; readonly cib: string }
-  /** Clears the resource's fail counts and probes it again. Without `resource`, it applies to all failed resources. */
-  | { readonly do: 'resources-cleanup'; readonly resource?: string; readonly node?: string }
   /** `node`: its name or its id. */
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
   | { readonly do: 'resources-confirm-fenced'; readonly node: string }
@@ -151,7 +149,6 @@ const allowedFields: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(Object.entries(declared).map(([verb, fields]) => [verb, ['do', ...Object.keys(fields)]])),
   resources: ['do'],
   'resources-configure': ['do', 'cib'],
-  'resources-cleanup': ['do', 'resource', 'node'],
   'resources-standby': ['do', 'node', 'on'],
   'resources-ticket': ['do', 'ticket', 'granted', 'until', 'standby'],
   'resources-confirm-fenced': ['do', 'node'],
@@ -186,7 +183,6 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
     case 'view-name':
       return readViewName(request, bad)
     case 'resources-configure':
-    case 'resources-cleanup':
     case 'resources-standby':
     case 'resources-confirm-fenced':
     case 'resources-ticket':
@@ -301,7 +297,6 @@ function readResources(verb: string, request: Record<string, unknown>, bad: Bad)
     return bad('"until" must be a time in milliseconds', 'until')
   if (typeof standby !== 'boolean') return bad('"standby" must be true or false', 'standby')
   for (const name of (allowedFields[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
-    if (verb === 'resources-cleanup' && request[name] === undefined) continue
     const isFlag = name === 'on' || name === 'granted'
     if (isFlag && typeof request[name] !== 'boolean') return bad(`"${name}" must be true or false`, name)
     if (!isFlag && (typeof request[name] !== 'string' || request[name] === ''))

@@ -1,8 +1,13 @@
-import type { AttributeValue } from '../../../gen/cluster/attribute-values.ts'
-import { type AttributeUpdated, mostAttributes, type UpdateResult } from '../../../gen/cluster/attributes.ts'
+import { type AttributeValue, withUpdates } from '../../../gen/cluster/attribute-values.ts'
+import {
+  type AttributesState,
+  type AttributeUpdated,
+  mostAttributes,
+  type UpdateResult,
+} from '../../../gen/cluster/attributes.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { rec, type Value } from '../../core/value.ts'
+import { List, rec, type Value } from '../../core/value.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { promotionsOf } from '../../policy/nodes.ts'
 import { readingOf } from '../../policy/records.ts'
@@ -10,7 +15,6 @@ import { decrypted, encrypted } from '../../trace/encrypted.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { awaitWithTimeout } from '../host/clock.ts'
 import type { Request } from '../protocol/request.ts'
 import { nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
@@ -26,9 +30,15 @@ export type TransientAttribute = {
   readonly dampen: number
 }
 
+/** The attributes by node id, with this node's updates that the ring has not ordered yet. */
+function tableOf(node: Node, state: NodeState): AttributesState['table'] | undefined {
+  const machine = machineState(node, state, 'Attributes')
+  return machine && withUpdates(machine.table, new List(machine.updates.values.map(one => one.update)))
+}
+
 export function attributesOf(node: Node, state: NodeState): TransientAttribute[] {
   const cluster = machineState(node, state, 'Controller')?.replica.cluster
-  const table = machineState(node, state, 'Attributes')?.table
+  const table = tableOf(node, state)
   if (!cluster || !table) return []
   const textOf = (value: AttributeValue | null): string | null => value && decrypted(value.exact)
   return [...table].flatMap(([id, attributes]) =>
@@ -45,14 +55,12 @@ export function attributesOf(node: Node, state: NodeState): TransientAttribute[]
 
 type Update = Extract<Request, { readonly do: 'attribute-set' }>
 
-/** Long enough for a membership change, which an agent should not notice. */
-const timeoutMs = 60_000
 const reserved = /^(?:#(?!health)|shutdown$|fail-count-|last-failure-)/
 
 /** Turns requests of the control socket into those of `spec/cluster/attributes.mu`. */
 export function attributeRequests(
   { node, state }: { readonly node: Node; readonly state: () => NodeState },
-  { cluster, sendSignal, system }: ResourceContext,
+  { cluster, sendSignal }: ResourceContext,
 ): Listener & { readonly requests: Handlers } {
   const waiting = new Map<number, (result: UpdateResult) => void>()
   let count = 0
@@ -63,7 +71,7 @@ export function attributeRequests(
     if (value === null) return rec({ kind: 'Unset' })
     if (value === undefined) return rec({ kind: 'KeepValue' })
     // Reuse the stored value: encrypting the same secret again would give another ciphertext, which counts as a change.
-    const held = machineState(node, state(), 'Attributes')?.table.get(target)?.get(name)?.current
+    const held = tableOf(node, state())?.get(target)?.get(name)?.current
     return rec({ kind: 'Assign', value: held && decrypted(held.exact) === value ? held : attributeValue(name, value) })
   }
 
@@ -77,13 +85,12 @@ export function attributeRequests(
     const assignment = assignmentOf(target, request)
     const update = rec({ node: target, name, assignment, private: request.private === true, dampen })
     sendSignal(rec({ kind: 'UpdateAttribute', id, update }))
-    const result = await awaitWithTimeout(system.clock, timeoutMs, answer)
+    const result = await answer
     waiting.delete(id)
     if (result === 'TooMany') return { error: `a node can have at most ${mostAttributes} transient attributes` }
+    if (result === 'Congested') return { error: 'too many updates of attributes wait for a new ring' }
     // Pacemaker also accepts attributes for an offline node, and erases them when the node joins.
-    if (result) return { done: true, ...(result === 'NotMember' && { dropped: true }) }
-    sendSignal(rec({ kind: 'WithdrawUpdate', id }))
-    return { error: 'the membership is changing; the attribute may not have been set' }
+    return { done: true, ...(result === 'NotMember' && { dropped: true }) }
   }
 
   return {

@@ -1,5 +1,5 @@
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
-import type { Instance, Job } from '../../../gen/cluster/outcomes.ts'
+import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
 import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'
 import { key, rec } from '../../core/value.ts'
@@ -19,8 +19,17 @@ export interface AgentCalls {
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
   readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
   readonly ended: (operation: Operation, result: ActionResult) => void
-  /** The call whose parameters the resource is, or may be, running with. */
-  readonly activeCall: (instance: Instance) => Operation | undefined
+  /** Compares the parameters of a `compare` job with those that its resource runs with. Undefined if those are not known. */
+  readonly driftOf: (job: Job) => Drift | undefined
+}
+
+interface Drift {
+  /** The call with which the resource is, or may be, active. */
+  readonly running: Operation
+  /** The parameters that differ. */
+  readonly names: readonly string[]
+  /** The start operation sets one of them itself, so a reload would not apply it. */
+  readonly ofStart: boolean
 }
 
 /** The agent calls of a ring node, which carry the attributes that their actions have in the transition graph. */
@@ -28,10 +37,6 @@ interface Calls extends AgentCalls {
   readonly planned: (planned: Planned) => void
   /** `action` is an index into the actions of the latest transition. */
   readonly initiated: (job: Job, action: number) => void
-  /** The changed parameters of an active resource. Undefined if there are none, or if the start operation sets one of them. */
-  readonly driftOf: (
-    instance: Instance,
-  ) => { readonly running: Operation; readonly names: readonly string[] } | undefined
 }
 
 type Texts = ReadonlyMap<string, string>
@@ -78,17 +83,6 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
       const plan = latestPlan()
       if (plan) calls.set(job, callIn(plan, job, actionAt(plan.work, action)))
     },
-    driftOf: instance => {
-      const running = calls.activeCall(instance)
-      if (!running) return undefined
-      const wanted = startParametersOf(cluster(), here(), instance.name)
-      const names = [...new Set([...wanted.keys(), ...running.parameters.keys()])].filter(
-        name => name !== 'crm_feature_set' && wanted.get(name) !== running.parameters.get(name),
-      )
-      const ofResource = parametersOf(cluster(), here(), instance.name)
-      const plain = names.length > 0 && names.every(name => ofResource.get(name) === wanted.get(name))
-      return plain ? { running, names } : undefined
-    },
   }
 }
 
@@ -105,7 +99,16 @@ export function agentCalls(sources: Sources): AgentCalls {
 
   return {
     set: (job, call) => void calls.set(key(job), call),
-    activeCall: instance => active.get(instanceOf(instance)),
+    driftOf: job => {
+      const { attributes, ofResource } = calls.get(key(job)) ?? sources.unplanned(job)
+      calls.delete(key(job))
+      const [running, wanted] = [active.get(instanceOf(job)), defined(attributes.parameters)]
+      if (!running) return undefined
+      const names = [...new Set([...wanted.keys(), ...running.parameters.keys()])].filter(
+        name => name !== 'crm_feature_set' && wanted.get(name) !== running.parameters.get(name),
+      )
+      return { running, names, ofStart: names.some(name => ofResource.get(name) !== wanted.get(name)) }
+    },
     ended: (operation, result) => {
       const { resource, task, interval } = operation
       const probe = task === 'monitor' && interval === 0
@@ -144,11 +147,12 @@ export function agentCalls(sources: Sources): AgentCalls {
   }
 }
 
-/** A job outside any transition gets only the parameters of its resource and the name of its node. */
+/** A job outside any transition gets only the parameters of its resource and the name of its node. A comparison gets those of a start. */
 export function unplannedCall(cluster: Cluster, host: number, job: Job): Call {
   const { source, cib } = cluster
   const ofResource = parametersOf(cluster, host, job.name)
-  const attributes = { parameters: Object.fromEntries(ofResource), meta: { on_node: cib.nodes.at(host)?.name } }
+  const parameters = job.task === 'compare' ? startParametersOf(cluster, host, job.name) : ofResource
+  const attributes = { parameters: Object.fromEntries(parameters), meta: { on_node: cib.nodes.at(host)?.name } }
   return { source, action: undefined, planned: false, ofResource, attributes, first: false }
 }
 

@@ -15,8 +15,8 @@ const maxExplained = 50
 const changing: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'MigrateFrom']
 
 /** Log lines for the decisions of a transition, with their reasons and the failures that caused them. */
-export function decisionLines({ transition: { work, synapses }, host }: Planned): string[] {
-  const actions = synapses.items.map(({ action }) => actionAt(work, action))
+export function decisionLines({ transition: { work, synapses }, host, deferred }: Planned): string[] {
+  const actions = synapses.items.flatMap(({ action }) => (deferred.has(action) ? [] : actionAt(work, action)))
   const fencings = actions.flatMap(({ task, key, host: target, reason }) =>
     task === 'Fence' && key.moment !== 'on'
       ? `decided to fence ${hostName(work, target)}${reason ? `: ${causeText(reason, { work })}` : ''}`

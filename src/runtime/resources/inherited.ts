@@ -111,7 +111,7 @@ export function inheritanceOf(
       if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes) }))
     },
     probeOf: job => {
-      const { class: standard, provider, type, task, interval, timeout } = job
+      const { class: standard, provider, type, task, interval } = job
       const resource = instanceOf(job)
       const entry = entries.get(resource)
       return (
@@ -122,7 +122,7 @@ export function inheritanceOf(
           type,
           task,
           interval,
-          timeout,
+          timeout: Math.max(job.timeout, entry.probe.timeout),
           parameters: new Map(entry.parameters),
           meta: new Map(entry.meta),
         }

@@ -1,9 +1,10 @@
 import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/messages.ts'
-import { failed, type Instance } from '../../../gen/cluster/outcomes.ts'
+import { failed } from '../../../gen/cluster/outcomes.ts'
+import { parameterChange } from '../../../gen/cluster/reload.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
-import { foundActive, type Operation, undegraded } from './agents/operation.ts'
+import { codes, foundActive, type Operation, statuses, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
 import { type ResourceContext, seconds } from './context.ts'
 import type { Inheritance } from './inherited.ts'
@@ -22,23 +23,9 @@ const maxReasonLength = 256
 
 /** Runs the jobs of a ring node, and reports their results to the controller. */
 export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
-  const { cluster, here, sendSignal } = context
+  const { cluster, here } = context
   const calls = createCalls(cluster, here)
-  const { metadataOf, ...runner } = jobRunner(context, calls, inherited, 'settles')
-
-  async function canReload(instance: Instance): Promise<boolean> {
-    const drift = calls.driftOf(instance)
-    if (!drift) return false
-    const { reloadable } = await metadataOf(drift.running)
-    return drift.names.every(name => reloadable.has(name))
-  }
-
-  async function compare({ place, instances }: CompareParameters): Promise<void> {
-    const answers = await Promise.all([...instances].map(canReload))
-    sendSignal(
-      rec({ kind: 'ParametersCompared', place, reloadable: setOf([...instances].filter((_, i) => answers[i])) }),
-    )
-  }
+  const runner = jobRunner(context, calls, inherited, 'settles')
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     FirstCib: () => inherited?.announce(),
@@ -47,7 +34,6 @@ export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
       const { job, action } = signal as Execute
       if (action >= 0) calls.initiated(job, action)
     },
-    CompareParameters: signal => void compare(signal as CompareParameters),
   }
   return { ...combineListeners([{ handlerFor: kind => signalHandlers[kind] }, runner]), close: runner.close }
 }
@@ -58,13 +44,29 @@ export function jobRunner(
   calls: AgentCalls,
   inherited: Inheritance | undefined,
   stops: 'settles' | 'never settles',
-): Jobs & { readonly metadataOf: ReturnType<typeof agentMetadata> } {
+): Jobs {
   const throttle = createThrottle(executor.run, system.clock, system.cores)
   const metadataOf = agentMetadata(executor)
   /** Recurring monitors whose last result was degraded. Only changes of that state are logged. */
   const degraded = new Set<string>()
-  /** Probes outside any transition: of resources that the previous daemon left active, or for a migration. */
+  /** Probes outside any transition: of resources that the previous daemon left active, after a cleanup, or for a migration. */
   const unplanned = new Set<string>()
+
+  async function compare({ job }: CompareParameters): Promise<void> {
+    const drift = calls.driftOf(job)
+    const metadata = await (drift?.names.length ? metadataOf(drift.running) : undefined)
+    const change = drift
+      ? parameterChange(setOf(drift.names), drift.ofStart, setOf(metadata?.reloadable ?? []))
+      : 'Restarting'
+    sendSignal(rec({ kind: 'ParametersCompared', job, change }))
+  }
+
+  /** An operator has reported that the resource has failed. */
+  async function reportFailure({ job }: Run): Promise<void> {
+    const result = { status: statuses.done, code: codes.generic, reason: 'reported by an operator' }
+    log('resource', resultText(job, result) ?? '')
+    sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...result, at: seconds(system.clock) }) }))
+  }
 
   async function run({ job, notice }: Run): Promise<void> {
     const old = unplanned.delete(key(job)) ? inherited?.probeOf(job) : undefined
@@ -96,12 +98,13 @@ export function jobRunner(
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Execute: signal => {
       const { job, action } = signal as Execute
-      if (action < 0) unplanned.add(key(job))
+      if (action < 0 && job.task === 'monitor') unplanned.add(key(job))
       if (isUrgent(job.task)) throttle.expedite(instanceOf(job))
     },
-    Run: signal => void run(signal as Run),
+    Run: signal => void ((signal as Run).job.task === 'asyncmon' ? reportFailure : run)(signal as Run),
+    CompareParameters: signal => void compare(signal as CompareParameters),
   }
-  return { handlerFor: kind => signalHandlers[kind], close: throttle.close, metadataOf }
+  return { handlerFor: kind => signalHandlers[kind], close: throttle.close }
 }
 
 function withoutNotice(stop: Operation): Operation {

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
-import { runs } from '../../../gen/cluster/outcomes.ts'
+import { mayRun } from '../../../gen/cluster/outcomes.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { List, rec, type SortedSet, setOf } from '../../core/value.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
@@ -61,7 +61,7 @@ function withTransient(cluster: Cluster, current: Cluster): Cluster {
 
 /**
  * The resources whose start parameters differ. Rules make parameters depend on the node, so they are compared on the nodes where the
- * resource is active, or else on all nodes. Resources in `unchanged` are skipped.
+ * resource may be active, or else on all nodes. Resources in `unchanged` are skipped.
  */
 export function changedIn(
   before: Cluster,
@@ -72,7 +72,7 @@ export function changedIn(
   const historiesOn = (id: number) => entryIn(before, id)?.peer?.histories.items ?? []
   const names = new Set([...before.cib.resources.items, ...nodes.flatMap(historiesOn)].map(one => one.name))
   const running = new Map(
-    nodes.map(id => [id, new Set(historiesOn(id).flatMap(one => (runs(one.outcomes) ? one.name : [])))]),
+    nodes.map(id => [id, new Set(historiesOn(id).flatMap(one => (mayRun(one.outcomes) ? one.name : [])))]),
   )
   const changed = [...names].filter(name => {
     if (unchanged.has(name)) return false

@@ -16,18 +16,18 @@ import { findNode } from '../../policy/edits/tree.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
-import type { ResourceRequest } from '../protocol/request.ts'
+import type { Request, ResourceRequest } from '../protocol/request.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
-import { type ResourceStatus, resourcesStatus } from './status.ts'
+import { resourcesStatus } from './status.ts'
 import { versionNotes } from './versions.ts'
 
 export interface Requests extends Listener {
-  readonly ask: (request: ResourceRequest) => Json | Promise<Json>
+  readonly ask: (request: ClusterRequest) => Json | Promise<Json>
   /** Resolves when all members have applied this `Order`, or with the reason why not. */
   readonly order: (kind: string, fields: Readonly<Record<string, Value>>) => Promise<Result>
   readonly editor: Editor
@@ -43,6 +43,8 @@ export interface RequestsOptions {
 }
 
 export type Result = { readonly done: true } | Refused
+type CleanupRequest = Extract<Request, { readonly do: 'resources-cleanup' }>
+export type ClusterRequest = ResourceRequest | CleanupRequest | Extract<Request, { readonly do: 'resources-fail' }>
 type TicketRequest = Extract<ResourceRequest, { readonly do: 'resources-ticket' }>
 
 const timeoutMs = 15_000
@@ -122,31 +124,40 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
     })
   }
 
-  async function cleanUp(resource: string | undefined, on: string | undefined): Promise<Result> {
+  function withResource(name: string | undefined, then: () => Result | Promise<Result>): Result | Promise<Result> {
+    if (name === undefined || cluster().cib.resources.items.some(one => one.name === name)) return then()
     // The status also lists removed resources that may still be running.
-    const all = resourcesStatus(node, state())?.resources ?? []
-    const known = all.map(one => one.name)
-    const isKnown = (name: string) =>
-      known.includes(name) || cluster().cib.resources.items.some(one => one.name === name)
-    if (resource !== undefined && !isKnown(resource))
-      return { error: `there is no resource ${resource}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
-    const names = resource === undefined ? failedOn(all, undefined) : [resource]
-    if (on === undefined) return each(names, name => order('CleanUp', { resource: name }))
-    return withNode(on, id =>
-      each(resource === undefined ? failedOn(all, nameIn(cluster(), id)) : names, name =>
-        order('CleanUpOn', { resource: name, node: id }),
-      ),
-    )
+    const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
+    if (known.includes(name)) return then()
+    return { error: `there is no resource ${name}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
   }
 
-  function ask(request: ResourceRequest): Json | Promise<Json> {
+  function cleanUp({
+    resource,
+    node: on,
+    refresh,
+    alone = false,
+    operation,
+    interval,
+  }: CleanupRequest): Result | Promise<Result> {
+    const scope = { resource: resource ?? null, alone, refresh: refresh ?? resource !== undefined }
+    const submit = (id: NodeId | null) =>
+      order('CleanUp', { cleanup: rec({ ...scope, node: id, task: operation ?? null, interval: interval ?? null }) })
+    return withResource(resource, () => (on === undefined ? submit(null) : withNode(on, submit)))
+  }
+
+  function ask(request: ClusterRequest): Json | Promise<Json> {
     switch (request.do) {
       case 'resources':
         return (resourcesStatus(node, state()) ?? null) as unknown as Json
       case 'resources-configure':
         return replace(request.cib)
       case 'resources-cleanup':
-        return cleanUp(request.resource, request.node)
+        return cleanUp(request)
+      case 'resources-fail':
+        return withResource(request.resource, () =>
+          withNode(request.node, id => order('FailResource', { resource: request.resource, node: id })),
+        )
       case 'resources-standby':
         return withNode(request.node, id => setStandby(nameIn(cluster(), id), request.on))
       case 'resources-confirm-fenced':
@@ -172,13 +183,4 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
       return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
     },
   }
-}
-
-/** The resources that have failed on a node, or on any. */
-function failedOn(resources: readonly ResourceStatus[], node: string | undefined): readonly string[] {
-  return resources.flatMap(one => (one.failedOperations?.some(at => at.node === (node ?? at.node)) ? one.name : []))
-}
-
-async function each(names: readonly string[], order: (name: string) => Promise<Result>): Promise<Result> {
-  return (await Promise.all(names.map(order))).find(one => 'error' in one) ?? { done: true }
 }

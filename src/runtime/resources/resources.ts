@@ -8,7 +8,6 @@ import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
-import type { ResourceRequest } from '../protocol/request.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { printable } from './agents/results.ts'
 import type { Executor } from './agents/run.ts'
@@ -30,7 +29,7 @@ import { machineState } from './machines.ts'
 import { nodelistLog } from './nodelist.ts'
 import { operatorRequests } from './operator/service.ts'
 import { dispatching } from './remote/dispatch.ts'
-import { createRequests, type RequestsOptions } from './requests.ts'
+import { type ClusterRequest, createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
 import { guarded } from './unsupported.ts'
@@ -45,7 +44,7 @@ import { versionLog } from './versions.ts'
  */
 export interface Resources extends Service {
   readonly handlerFor: Listener['handlerFor']
-  readonly ask: (request: ResourceRequest) => Json | Promise<Json>
+  readonly ask: (request: ClusterRequest) => Json | Promise<Json>
   readonly close: () => Promise<void>
 }
 
@@ -70,10 +69,11 @@ interface ResourcesOptions extends RequestsOptions {
 
 /** The interval at which the controller receives the wall-clock time. */
 const tick = 60_000
-const verbs: readonly ResourceRequest['do'][] = [
+const verbs: readonly ClusterRequest['do'][] = [
   'resources',
   'resources-configure',
   'resources-cleanup',
+  'resources-fail',
   'resources-standby',
   'resources-confirm-fenced',
   'resources-ticket',

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
-import { runs } from '../../../gen/cluster/outcomes.ts'
+import { lastAction, runs, showsFailure } from '../../../gen/cluster/outcomes.ts'
 import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
@@ -101,7 +101,9 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
         ),
       ),
       doing: mine.flatMap(({ node, history }) =>
-        history.outcomes.items.filter(one => one.status === -1).map(({ task }) => `${task} on ${node}`),
+        history.outcomes.items
+          .filter(one => one.status === -1 && one.task !== 'compare')
+          .map(({ task }) => `${task} on ${node}`),
       ),
       failures: hasFailed ? nodes.flatMap(node => failureSentence(name, node)) : [],
       ...unlessEmpty('failedOperations', hasFailed ? nodes.flatMap(node => failedOperations(name, node)) : []),
@@ -158,18 +160,15 @@ function traitsOf({ target, managed, maintenance, threshold }: Resource, parents
 
 /** A resource counts as promoted until a demotion has succeeded. */
 function isPromoted({ outcomes }: History): boolean {
-  const last = outcomes.items.findLast(one => !one.latest && one.interval === 0)
+  const last = lastAction(outcomes)
   if (last?.task === 'demote') return last.code !== 0
   return last?.task === 'promote' ? last.code === 0 : last?.code === 8
 }
 
-/** A failed monitor is the last entry of a history. Any other failure has two entries, the first of which outlasts the recovery. */
+/** The last failure outlasts the recovery, so it counts only while no result has followed it. */
 function isFailed({ outcomes }: History): boolean {
-  const [last, before] = outcomes.items.filter(one => one.status !== -1).reverse()
-  if (!last || last.latest) return last !== undefined
-  return (
-    before?.latest === true && before.task === last.task && before.code === last.code && before.status === last.status
-  )
+  const done = outcomes.items.filter(one => one.status !== -1)
+  return done.some((one, at) => showsFailure(one) && (!one.latest || at === done.length - 1))
 }
 
 function lastFailures(name: string, { peer }: NodeEntry): History['outcomes']['items'] {

@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
+import { isActionEntry, showsFailure } from '../../../gen/cluster/outcomes.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { pending } from '../../../gen/policy/unpack/operations.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
@@ -95,12 +96,28 @@ const controller = '00000000-0000-0000-0000-000000000000'
 /** The exit code that is recorded for a pending action. */
 const unknown = 193
 
+/**
+ * In Pacemaker, a pending action replaces the last one, whose digests show changed parameters. A monitor that fails has only the entry of
+ * the last failure.
+ */
+function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History): readonly Outcome[] {
+  const current = items.findLast(isActionEntry)
+  const isLastFailure = ({ task, interval }: Outcome): boolean =>
+    items.some(one => one.latest && one.task === task && one.interval === interval)
+  return items.flatMap(one => {
+    if (one === current) return { ...one, parameters: changedSinceStart ?? 'Same' }
+    if (one.latest) return one
+    return one.interval > 0 && !(showsFailure(one) && isLastFailure(one)) ? one : []
+  })
+}
+
 function historyOf(history: History, { name: node, failures }: NodeEntry, digests: Digests): Element {
   const id = instanceOf(history)
-  const operations = history.outcomes.items.map((outcome, at) => {
+  const entries = asPacemakerRecords(history)
+  const operations = entries.map((outcome, at) => {
     const { task, interval, status, expected, latest } = outcome
     const code = status === pending ? unknown : outcome.code
-    const before = history.outcomes.items[at - 1]
+    const before = entries[at - 1]
     // A failed action has two entries. Pacemaker recognises them as one action by their equal call ids.
     const call = before?.latest && before.task === task && before.code === code ? at : at + 1
     const key = `${call}:0:${expected}:${controller}`
@@ -145,7 +162,8 @@ function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Diges
   const find = known && parametersIn(known.document, known.resources, attributes)
   return (resource, outcome) => {
     const found = find?.(resource)
-    if (!known || !found || outcome.parameters === 'Restarting') return { 'op-digest': outdated }
+    if (!known || !found || outcome.parameters === 'Restarting' || outcome.parameters === 'Unrecorded')
+      return { 'op-digest': outdated }
     if (outcome.parameters === 'Reloadable')
       return { 'op-digest': outdated, 'op-force-restart': ' ', 'op-restart-digest': digestOf(new Map()) }
     return { 'op-digest': digestOf(digestedParameters(known.document, found, outcome, attributes).all) }

@@ -152,7 +152,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
       ...machineConfigs(conf),
       // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
       ControllerWords: { largestPart: 2000 },
-      Controller: { initial: cluster, reloads: true, ...(!world.setup.booth && { window: 3 }) },
+      Controller: { initial: cluster, ...(!world.setup.booth && { window: 3 }) },
       Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
     }),
   )

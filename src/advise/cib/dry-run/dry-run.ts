@@ -84,7 +84,17 @@ function withLiveStatus(cib: Element, live: Element): Element {
       .filter(node => !listed.some(one => idOf(one) === idOf(node) || unameOf(one) === unameOf(node)))
       .map(node => ({ ...node, children: [] })),
   ])
-  return { ...live, children: [...childrenOf(complete, 'configuration'), ...childrenOf(live, 'status')] }
+  return {
+    ...live,
+    children: [...childrenOf(complete, 'configuration'), ...childrenOf(live, 'status').map(withDemotionsAsStarts)],
+  }
+}
+
+/** Pacemaker's scheduler does not compare the parameters of a demoted instance, whereas a node does. A start leaves the same role. */
+function withDemotionsAsStarts(one: Element): Element {
+  const { operation, 'rc-code': code } = one.attributes
+  if (operation === 'demote' && code === '0') return { ...one, attributes: { ...one.attributes, operation: 'start' } }
+  return { ...one, children: one.children.map(withDemotionsAsStarts) }
 }
 
 function withTransient(root: Element, { transient }: Proposal): Element {

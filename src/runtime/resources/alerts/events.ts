@@ -24,7 +24,7 @@ const interruptions: Readonly<Record<number, string>> = {
 
 /** A probe with the expected result raises no event. `took` is in milliseconds. */
 export function resourceEvents(node: string, job: Job, { status, code }: Ending, took: number): AlertEvent[] {
-  if (isProbe(job) && code === job.expected) return []
+  if ((isProbe(job) && code === job.expected) || job.task === 'compare') return []
   const desc = status === statuses.done ? (codeTexts[code] ?? 'degraded') : (interruptions[status] ?? 'error')
   const { task, interval, expected } = job
   return [

@@ -30,7 +30,9 @@ export function operatorRequests(
   const context: RestartContext = {
     editor,
     clock: system.clock,
-    isIdle: () => isIdle(machineState(node, state(), 'Controller') as ControllerState),
+    isIdle: () =>
+      isIdle(machineState(node, state(), 'Controller') as ControllerState) &&
+      machineState(node, state(), 'Attributes')?.updates.size === 0,
     status: () => resourcesStatus(node, state()) as ResourcesStatus,
     withStatus: (root: Element) => withStatus(root, node, state()),
     isLeaving: () => leaving,

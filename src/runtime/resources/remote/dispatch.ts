@@ -18,7 +18,7 @@ export function dispatching({ cluster, sendSignal, log }: ResourceContext): List
 
   function supplyFor(satellite: NodeId, job: Job, action: number): string {
     plan ??= planned && planOf(planned)
-    const from = plan?.cluster ?? cluster()
+    const from = (action >= 0 && plan?.cluster) || cluster()
     const host = from.hosts.get(satellite) ?? -1
     const call =
       plan && action >= 0 ? callIn({ ...plan, host }, job, actionAt(plan.work, action)) : unplannedCall(from, host, job)

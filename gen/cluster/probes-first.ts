@@ -1,0 +1,44 @@
+// Written by `npm run gen` from spec/cluster/probes-first.mu. Do not edit.
+
+import { emptySet, has, pairs, size, union } from '../../src/core/ops.ts'
+import { type SortedMap, setOf } from '../../src/core/value.ts'
+import { type Step, necessaryFor, probedResource, taskOf } from '../cluster/steps.ts'
+import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
+import type { Work_ } from '../policy/state.ts'
+
+/**
+ * Nothing acts on a resource's unknown state before its probe has answered.
+ *
+ * The scheduler takes a resource that has not been probed for stopped. If it is in fact running, the graph may restart the resources
+ * that depend on it, move others to make room for it, or promote a second instance. The scheduler orders only some of those actions
+ * after the probe. The controller therefore runs such a graph's probes alone, and then computes another transition.
+ *
+ * `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`, and `PairPrimaryRestarts`
+ * (cluster/models/combined-faults) as `once`.
+ */
+
+/**
+ * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
+ * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
+ * (spec/cluster/probes-first.mu:16)
+ */
+export function probesFirst(
+  steps: SortedMap<number, Step>,
+  work: Work_,
+  likelyActive: boolean,
+): SortedMap<number, Step> {
+  const probes = setOf<number>(pairs(steps).filter(([id, s]) => probedResource(s) !== null).map(([id, s]) => id))
+  if (size(probes) === 0 ||
+    !work.options.quorate && work.options.policy !== 'Freeze' && work.options.policy !== 'Ignore') {
+    return steps
+  }
+  const harmless = likelyActive ? setOf<string>(['', 'monitor']) : setOf<string>(['', 'monitor', 'start'])
+  if (steps.values.every(s2 => has(harmless, taskOf(s2)))) {
+    return steps
+  }
+  const names = withoutTicket(work.cib)
+  return necessaryFor(
+    steps,
+    union(probes, setOf<number>(pairs(steps).filter(([id2, s3]) => isUrgent(s3, names)).map(([id2, s3]) => id2))),
+  )
+}

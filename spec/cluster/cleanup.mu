@@ -1,0 +1,69 @@
+/// Cleanups, as with `crm_resource --cleanup` and `--refresh`.
+///
+/// A cleanup clears failures at once, and marks histories as `cleanedUp`. Unlike in Pacemaker, a marked history stays until a new probe
+/// replaces it, so the cluster never forgets where a resource runs. The scheduler does not see it, and therefore schedules that probe.
+/// `CleanupInFlight` (cluster/models/configuration-changes) and `CleanupOfClone` (cluster/models/ordinary-day) check this.
+
+use policy/cib: Cib, History
+use cluster/outcomes: Job, NodeHistory, hasConfiguredAgent, isObsolete, jobFor, mayRun, nodeHistoryOf, showsFailure,
+  withoutFailures
+use cluster/peers: withNodeHistory
+use cluster/recovery: lineage
+use cluster/steps: defaultOperationTimeout
+
+/// A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
+/// that contains the resource. With `refresh`, resources are probed again even where they have not failed. `task` and `interval` select
+/// the failures of one operation.
+type CleanupRequest = {
+  resource: text? = None,
+  node: Node? = None,
+  alone: bool = false,
+  refresh: bool = false,
+  task: text? = None,
+  interval: int? = None
+}
+
+/// The resources that a cleanup covers, or `None` for all. The named one need not be configured any more.
+fn resourcesOf(cleanup: CleanupRequest, cib: Cib): set<text>? {
+  let name = cleanup.resource ?? ""
+  let named = { e for e in indices(cib.resources) where cib.resources[e].name == name }
+  let roots = if cleanup.alone then named else { min(lineage(cib, e)) for e in named }
+  let below = { cib.resources[e].name for e in indices(cib.resources) where lineage(cib, e) meets roots }
+  return if cleanup.resource == None then None else Some(below + { name })
+}
+
+fn selects(cleanup: CleanupRequest, task: text, interval: int): bool =
+  cleanup.task ?? task == task and cleanup.interval ?? interval == interval
+fn covers(names: set<text>?, name: text): bool = name in names ?? { name }
+
+fn afterCleanup(own: NodeHistory, cleanup: CleanupRequest, names: set<text>?): NodeHistory =
+  own with {
+    failures: [f for f in own.failures where not (covers(names, f.name) and selects(cleanup, f.task, f.interval))],
+    histories: [
+      if covers(names, h.name)
+        and (cleanup.refresh or exists o in h.entries: showsFailure(o) and selects(cleanup, o.task, o.interval))
+        then withoutFailures(h) with { cleanedUp: true }
+      else h
+      for h in own.histories
+    ]
+  }
+
+/// The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
+/// resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
+fn ownProbesDue(own: NodeHistory, cib: Cib, pinned: set<text>): list<Job> =
+  [
+    jobFor(h, "monitor", defaultOperationTimeout)
+    for h in own.histories
+    where h.cleanedUp and (isObsolete(h, cib) or h.name in pinned and mayRun(h.entries))
+  ]
+
+/// The CIB without the marked histories of online nodes.
+fn withoutCleanedUp(inout cib: Cib) {
+  for n in indices(cib.nodes) {
+    let own = nodeHistoryOf(cib.nodes[n])
+    if exists h in own.histories: h.cleanedUp {
+      let kept = [h for h in own.histories where not (h.cleanedUp and hasConfiguredAgent(h, cib))]
+      cib.nodes[n] := withNodeHistory(cib.nodes[n], own with { histories: kept })
+    }
+  }
+}

@@ -1,0 +1,34 @@
+/// Keeps resources off a node that has restarted and rejoined while a device is still rebooting it.
+///
+/// The device may have caused that restart, or may still cause another. The node is therefore treated as in standby until the call has
+/// ended, and until the node has answered afterwards. If it is lost instead, it has run nothing since the reboot, so the call counts as
+/// its fencing, and it is not fenced a second time. `FencedOnce` (cluster/models/ordinary-day) checks this as `fencedOnce` and `once`.
+
+use cluster/fencer: RebootBegan, RebootSettled, SwitchedOffLate
+use cluster/messages: Announce
+
+part of Controller {
+  on RebootBegan(node) { rebooting[node] := ring.seq }
+  on SwitchedOffLate(node) {
+    when node in rebooting and node in members else "no reboot of a member awaits confirmation"
+    emit Announce(msg: RebootReported(ring, node: node))
+  }
+  on RebootSettled(node) {
+    if get(rebooting, node) ?? ring.seq < ring.seq and node in members {
+      emit Announce(msg: RebootOver(node))
+    }
+    rebooting := rebooting - { node }
+  }
+
+  /// The members whose daemon has started since another member called a device to reboot them.
+  fn beingRebooted(): set<Node> =
+    { n for n, target in reports where exists _, r in reports: get(r.rebooting, n) ?? target.since < target.since }
+
+  routine answerReboot(node: Node, fencer: Node) {
+    if node == self { emit Announce(msg: StillRunning(ring, fencer: fencer)) }
+  }
+  routine endReboot(node: Node, fencer: Node) {
+    if node in beingRebooted() { abortTransition("a member may run resources again") }
+    reports[fencer].rebooting := reports[fencer].rebooting - { node }
+  }
+}
