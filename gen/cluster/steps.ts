@@ -1,5 +1,6 @@
 // Written by `npm run gen` from spec/cluster/steps.mu. Do not edit.
 
+import { memoised } from '../../src/core/memo.ts'
 import {
   alter,
   dropKeys,
@@ -148,7 +149,13 @@ export function stepsOf(cib: Cib): SortedMap<number, Step> {
 
 /** Runs the scheduler. (spec/cluster/steps.mu:36) */
 export function runScheduler(cib: Cib): Transition {
-  return schedule(cib)
+  return memoised(
+    'cluster/steps.runScheduler',
+    [cib],
+    () => {
+      return schedule(cib)
+    },
+  )
 }
 
 /** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:39) */
