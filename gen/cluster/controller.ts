@@ -902,14 +902,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(179, same(theirs4, state.ring) && fencer === self)) {
-        x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
+      if (x.asked(179, same(theirs4, state.ring))) {
+        if (x.asked(180, fencer === self)) {
+          x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
+        }
         break matched
       }
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(180, has(keysOf(state.reports), from2))) {
+      if (x.asked(181, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -928,7 +930,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:215)
+ * (spec/cluster/controller.mu:217)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -940,14 +942,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(181, done2)) {
+      if (x.asked(182, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(182, done3)) {
+      if (x.asked(183, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -959,10 +961,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(183, has(keysOf(state.reports), from2))) {
+      if (x.asked(184, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          184,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '222:9'), { quorate: now })),
+          185,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '224:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -970,21 +972,23 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(185, same(theirs, state.ring))) {
+      if (x.asked(186, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(186, same(theirs2, state.ring) && fencer === self)) {
-        x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
+      if (x.asked(187, same(theirs2, state.ring))) {
+        if (x.asked(188, fencer === self)) {
+          x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
+        }
         break matched
       }
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(187, has(keysOf(state.reports), from2))) {
+      if (x.asked(189, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -992,19 +996,19 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       state.replica = x.wrote(
-        188,
+        190,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(189, size(state.index.flying) === 0)) {
+      if (x.asked(191, size(state.index.flying) === 0)) {
         abortTransition(x, 'time has advanced, so failures may have expired')
       }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(190, false)
-      state.fresh = x.wrote(191, false)
+      state.waits = x.wrote(192, false)
+      state.fresh = x.wrote(193, false)
       break matched
     }
     {
@@ -1022,8 +1026,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(192, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(192)
-  state.own = x.wrote(193, afterResult(x, state.own, job, ending))
+  if (!x.asked(194, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(194)
+  state.own = x.wrote(195, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1033,46 +1037,46 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(194, done2 && action !== 'on')) {
-    state.fenced = x.wrote(195, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(196, done2 && action !== 'on')) {
+    state.fenced = x.wrote(197, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(196, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(198, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(197, has(state.rebooting, node) && has(state.members, node))) return x.refuse(197)
+  if (!x.asked(199, has(state.rebooting, node) && has(state.members, node))) return x.refuse(199)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(198, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(200, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(199, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(201, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:253)
+ * (spec/cluster/controller.mu:257)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(200, size(state.members) !== 0 && self === min(state.members, '254:36'))) return x.refuse(200)
+  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(202)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:257 */
+/** spec/cluster/controller.mu:261 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1092,7 +1096,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(201, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(203, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1103,14 +1107,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(202, !has(online(x), node2))) {
+      if (x.asked(204, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(203, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(205, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1130,7 +1134,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(204, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(206, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1138,16 +1142,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:75 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(205, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(207, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    206,
+    208,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(207, state.phase === 'Acting')) {
+  if (x.asked(209, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1155,10 +1159,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:81 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(208, !same(written, state.attributes))) return x.refuse(208) // nothing has changed
-  state.attributes = x.wrote(209, written)
+  if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
+  state.attributes = x.wrote(211, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(210, state.phase === 'Acting')) {
+  if (x.asked(212, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1168,14 +1172,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(211, state.phase === 'Acting')) return x.refuse(211)
+  if (!x.asked(213, state.phase === 'Acting')) return x.refuse(213)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        212,
+        214,
         put(
           state.reports,
           n,
@@ -1208,7 +1212,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    213,
+    215,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1229,9 +1233,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(214, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(216, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(215, true)
+  state.held = x.wrote(217, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1242,10 +1246,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(216, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(216)
+  if (!x.asked(218, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(218)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    217,
+    219,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1261,7 +1265,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      218,
+      220,
       hostOf(
         valueAt(
           state.steps,
@@ -1274,7 +1278,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(219, true)
+  state.held = x.wrote(221, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1285,11 +1289,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    220,
+    222,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    221,
+    223,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1313,19 +1317,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(222, state.held || !same(without2, state.unheard))) return x.refuse(222)
-  if (x.asked(223, !same(without2, state.unheard))) {
+  if (!x.asked(224, state.held || !same(without2, state.unheard))) return x.refuse(224)
+  if (x.asked(225, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(224, false)
-  state.unheard = x.wrote(225, without2)
+  state.held = x.wrote(226, false)
+  state.unheard = x.wrote(227, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(226, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(226) // the request is not a shutdown
+  if (!x.asked(228, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(228) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1338,7 +1342,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(227, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(229, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1351,7 +1355,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(228, id === shutdownBarrierId)) return x.refuse(228) // the answer is for the runtime
+  if (!x.asked(230, id === shutdownBarrierId)) return x.refuse(230) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1563,7 +1567,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:244) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:248) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1574,8 +1578,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '245:56'), now),
-            '245:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '249:56'), now),
+            '249:5',
           ),
         }),
       }),
@@ -2456,9 +2460,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:242) */
+/** A host's history in the replica. (spec/cluster/controller.mu:246) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '242:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '246:58'))
 }
 
 /**
@@ -2629,7 +2633,7 @@ const sites: readonly Site[] = [
   /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
   /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
   /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 27 */ { kind: 'assign', file, line: 245, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 27 */ { kind: 'assign', file, line: 249, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 17, column: 18, text: 'from in keys(reports)' },
   /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 18, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
@@ -2781,56 +2785,58 @@ const sites: readonly Site[] = [
   /* 176 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
   /* 177 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
   /* 178 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
-  /* 179 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring and fencer == self' },
-  /* 180 */ { kind: 'where', file, line: 208, column: 30, text: 'from in keys(reports)' },
-  /* 181 */ { kind: 'where', file, line: 218, column: 35, text: 'done' },
-  /* 182 */ { kind: 'where', file, line: 219, column: 34, text: 'done' },
-  /* 183 */ { kind: 'where', file, line: 221, column: 28, text: 'from in keys(reports)' },
-  /* 184 */ { kind: 'assign', file, line: 222, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 185 */ { kind: 'where', file, line: 225, column: 42, text: 'theirs == ring' },
-  /* 186 */ { kind: 'where', file, line: 226, column: 42, text: 'theirs == ring and fencer == self' },
-  /* 187 */ { kind: 'where', file, line: 227, column: 30, text: 'from in keys(reports)' },
-  /* 188 */ { kind: 'assign', file, line: 229, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 189 */ { kind: 'if', file, line: 230, column: 12, text: 'index.flying == {}' },
-  /* 190 */ { kind: 'assign', file, line: 233, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 191 */ { kind: 'assign', file, line: 234, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 200 */ { kind: 'when', file, line: 254, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 202 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
-  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 179 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 180 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
+  /* 181 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
+  /* 182 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
+  /* 183 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
+  /* 184 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
+  /* 185 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 186 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
+  /* 187 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 188 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
+  /* 189 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
+  /* 190 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 191 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
+  /* 192 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 193 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 202 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
+  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2968,7 +2974,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '5e0705240320d19cf118851c37bb97430dfa0d7df0662722b7c6226466ecfffe',
+  hash: '79ebecb0236c4efca9759af0981d88dd97acf59a50675c5197939d95b632658a',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -55,7 +55,7 @@ import {
   PlannedShape,
 } from '../cluster/messages.ts'
 import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, runs, sorted } from '../cluster/outcomes.ts'
-import { isOnline, withNodeHistory } from '../cluster/peers.ts'
+import { activeIn, isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
@@ -117,8 +117,8 @@ export type Disruption =
   | Rec & { readonly kind: 'FencesMember'; readonly node: NodeId }
 
 /**
- * The verdict on a transition: its disruptions that the true state would not have caused, and the members that it rightly fences.
- * (spec/cluster/disruptions.mu:152)
+ * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
+ * (spec/cluster/disruptions.mu:162)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -128,17 +128,17 @@ export type Review = Rec & {
 
 /**
  * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:256)
+ * (spec/cluster/disruptions.mu:271)
  */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
 /**
  * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:260)
+ * (spec/cluster/disruptions.mu:275)
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:262) */
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:277) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -339,10 +339,7 @@ export function entryFor(role: TrueRole): Outcome {
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
-  if (history2.outcomes.items.some(o => o.status === -1)) {
-    return history2
-  }
-  const failures = new List<Outcome>(history2.outcomes.items.filter(o2 => o2.latest))
+  const failures = new List<Outcome>(history2.outcomes.items.filter(o => o.latest))
   if (recordedRole(history2.outcomes) !== truth.role || size(failures) !== 0 && !truth.hasFailed) {
     history2 = alter(history2, {
       outcomes: append(truth.hasFailed ? failures : List.of<Outcome>(), entryFor(truth.role)),
@@ -354,7 +351,19 @@ export function correct(history: History, truth: Condition, configured: string):
   return history2
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:113) */
+/**
+ * The instances with an operation in flight, whose true state the cluster cannot know yet.
+ * (spec/cluster/disruptions.mu:112)
+ */
+export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
+  return setOf<Instance>(
+    nodeHistoryOf(node).histories.items.filter(h => h.outcomes.items.some(o => o.status === -1)).map(
+      h => Instance$({ name: h.name, number: h.number })
+    ),
+  )
+}
+
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:120) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -366,8 +375,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '122:19').name === r.name &&
-                    itemAt(own.histories, i, '122:55').number === instance.number
+                  i => itemAt(own.histories, i, '129:19').name === r.name &&
+                    itemAt(own.histories, i, '129:55').number === instance.number
                 ),
               ),
             )
@@ -387,8 +396,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '135:30'), known, label),
-                  '135:22',
+                  correct(itemAt(own.histories, at2, '142:30'), known, label),
+                  '142:22',
                 ),
               })
             } else {
@@ -414,7 +423,15 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
   return node2
 }
 
-/** spec/cluster/disruptions.mu:154 */
+/**
+ * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
+ * (spec/cluster/disruptions.mu:159)
+ */
+export function isDown(node: NodeEntry): boolean {
+  return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
+}
+
+/** spec/cluster/disruptions.mu:164 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -430,8 +447,12 @@ export function reviewOf(
         nodes: replaceAt(
           cib.nodes,
           h,
-          correctNode(itemAt(cib.nodes, h, '159:59'), cluster.cib, valueAt(truth, n, '159:86')),
-          '159:47',
+          correctNode(
+            itemAt(cib.nodes, h, '171:19'),
+            cluster.cib,
+            dropKeys(valueAt(truth, n, '171:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '171:68'))),
+          ),
+          '171:7',
         ),
       })
     }
@@ -439,14 +460,19 @@ export function reviewOf(
       needless = without(planned, disruptionsIn(runScheduler(cib), cluster))
     }
   }
-  const fenced = only(
-    keysOf(cluster.hosts),
-    n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
+  const fenced = union(
+    only(
+      keysOf(cluster.hosts),
+      n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
+    ),
+    setOf<NodeId>(
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '179:52'))).map(([n3, h2]) => n3),
+    ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
 }
 
-/** spec/cluster/disruptions.mu:257 */
+/** spec/cluster/disruptions.mu:272 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -518,7 +544,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:182 */
+/** spec/cluster/disruptions.mu:197 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -538,20 +564,20 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:185 */
+/** spec/cluster/disruptions.mu:200 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:186 */
+/** spec/cluster/disruptions.mu:201 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(4, put(state.rings, node, ring.seq))
   state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:191) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:206) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -563,7 +589,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:200)
+ * (spec/cluster/disruptions.mu:215)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -596,10 +622,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '210:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '225:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:212 */
+/** spec/cluster/disruptions.mu:227 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
@@ -612,12 +638,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '218:57').needless, action))
+      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '233:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:225 */
+/** spec/cluster/disruptions.mu:240 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -633,27 +659,27 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:229 */
+/** spec/cluster/disruptions.mu:244 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(15, emptySet<NodeId>())
   state.rebooted = x.wrote(16, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:233 */
+/** spec/cluster/disruptions.mu:248 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:235) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:250) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '236:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '251:49').rightlyFenced, target)
   x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:240 */
+/** spec/cluster/disruptions.mu:255 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(19, action === 'reboot')) {
@@ -668,14 +694,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:243 */
+/** spec/cluster/disruptions.mu:258 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
-    if (x.asked(23, done2 && valueAt(targets, target, '245:17'))) {
+    if (x.asked(23, done2 && valueAt(targets, target, '260:17'))) {
       state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -691,7 +717,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:221 */
+/** spec/cluster/disruptions.mu:236 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -705,33 +731,33 @@ const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 222, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 223, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 183, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 185, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'assign', file, line: 187, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 5 */ { kind: 'assign', file, line: 188, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 193, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 8 */ { kind: 'assign', file, line: 194, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 9 */ { kind: 'assign', file, line: 206, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 10 */ { kind: 'when', file, line: 213, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 11 */ { kind: 'when', file, line: 213, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 12 */ { kind: 'when', file, line: 214, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 13 */ { kind: 'assert', file, line: 218, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 14 */ { kind: 'assign', file, line: 227, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 15 */ { kind: 'assign', file, line: 230, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 16 */ { kind: 'assign', file, line: 231, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 17 */ { kind: 'assert', file, line: 237, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 18 */ { kind: 'assert', file, line: 238, column: 24, text: 'rightly or target not in rebooted' },
-  /* 19 */ { kind: 'if', file, line: 241, column: 8, text: 'action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 241, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 21 */ { kind: 'when', file, line: 244, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 22 */ { kind: 'when', file, line: 244, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 23 */ { kind: 'if', file, line: 245, column: 8, text: 'done and targets[target]' },
-  /* 24 */ { kind: 'assign', file, line: 246, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 25 */ { kind: 'assign', file, line: 247, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 26 */ { kind: 'assign', file, line: 249, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 237, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 238, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 198, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 200, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'assign', file, line: 202, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 5 */ { kind: 'assign', file, line: 203, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 6 */ { kind: 'assign', file, line: 207, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 8 */ { kind: 'assign', file, line: 209, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 9 */ { kind: 'assign', file, line: 221, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 10 */ { kind: 'when', file, line: 228, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 11 */ { kind: 'when', file, line: 228, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 12 */ { kind: 'when', file, line: 229, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 13 */ { kind: 'assert', file, line: 233, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 14 */ { kind: 'assign', file, line: 242, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 15 */ { kind: 'assign', file, line: 245, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 16 */ { kind: 'assign', file, line: 246, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 17 */ { kind: 'assert', file, line: 252, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 18 */ { kind: 'assert', file, line: 253, column: 24, text: 'rightly or target not in rebooted' },
+  /* 19 */ { kind: 'if', file, line: 256, column: 8, text: 'action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 256, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 21 */ { kind: 'when', file, line: 259, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 22 */ { kind: 'when', file, line: 259, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 23 */ { kind: 'if', file, line: 260, column: 8, text: 'done and targets[target]' },
+  /* 24 */ { kind: 'assign', file, line: 261, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 25 */ { kind: 'assign', file, line: 262, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 26 */ { kind: 'assign', file, line: 264, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -760,12 +786,12 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:168 */
+/** spec/cluster/disruptions.mu:183 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '0cb0d2c9beedf1403b55e02cb45d31d71394638be8849e1258ec09cb4e6f4852',
+  hash: '8ccbd973e22843e6799e3cb592fc80ea782298cb3fa6e9ce10e31a0b4a9c0505',
   config: settingsOfNoNeedlessDisruption.fields,
   phases: [],
   state: rulesOfNoNeedlessDisruption.state,
@@ -838,26 +864,26 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:270 */
+/** spec/cluster/disruptions.mu:285 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:275) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:290) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:276 */
+/** spec/cluster/disruptions.mu:291 */
 function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:279 */
+/** spec/cluster/disruptions.mu:294 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
@@ -870,14 +896,14 @@ function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: Node
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:285 */
+/** spec/cluster/disruptions.mu:300 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:289 */
+/** spec/cluster/disruptions.mu:304 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -891,16 +917,16 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 290, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 291, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 272, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 277, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 280, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 280, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 282, column: 29, text: 'action in actions' },
-  /* 8 */ { kind: 'assign', file, line: 283, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 286, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 305, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 306, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 287, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 292, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 295, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 295, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 297, column: 29, text: 'action in actions' },
+  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 301, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -913,12 +939,12 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:264 */
+/** spec/cluster/disruptions.mu:279 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/disruptions',
-  hash: '324b9786011d3e4d725f5a7f3275cd1fe180bc9b3064a3931292c12deba13164',
+  hash: '8e87a33d8a24b99026dae0eb40845f7c4bee1c122e6918bcc465248e243016a0',
   config: settingsOfDryRunHolds.fields,
   phases: [],
   state: rulesOfDryRunHolds.state,

@@ -204,7 +204,9 @@ machine Controller {
         if from == self { fenced := fenced - { node } }
       }
       RebootReported(theirs, node) where theirs == ring => answerReboot(node, from)
-      StillRunning(theirs, fencer) where theirs == ring and fencer == self => emit TargetRuns(node: from)
+      StillRunning(theirs, fencer) where theirs == ring => if fencer == self {
+        emit TargetRuns(node: from)
+      }
       RebootOver(node) where from in keys(reports) => endReboot(node, from)
       NodelistReport(snapshot) => emit NodelistShared(snapshot, from: from)
       _ => ignore "the message is for another machine, or its sender's report will cover it"
@@ -223,7 +225,9 @@ machine Controller {
         updateQuorum()
       }
       RebootReported(theirs, node) where theirs == ring => answerReboot(node, from)
-      StillRunning(theirs, fencer) where theirs == ring and fencer == self => emit TargetRuns(node: from)
+      StillRunning(theirs, fencer) where theirs == ring => if fencer == self {
+        emit TargetRuns(node: from)
+      }
       RebootOver(node) where from in keys(reports) => endReboot(node, from)
       ClockTick(now) => {
         replica.cluster.cib.now := now

@@ -20,7 +20,7 @@ use policy/values: merged, emptyContext, textValue
 use cluster/fencer: CallFenceAgent, FenceAgentResult, QueryTopology
 use cluster/messages: Cluster, Execute, FencingOrdered, Planned, SequenceNumber
 use cluster/outcomes: Instance, Job, nodeHistoryOf, runs, sorted
-use cluster/peers: isOnline, withNodeHistory
+use cluster/peers: activeIn, isClean, isOnline, withNodeHistory
 use cluster/properties: PoweredOff
 use cluster/steps: runScheduler, stepsIn
 
@@ -101,13 +101,20 @@ fn entryFor(role: TrueRole): OpHistoryEntry =
 
 /// Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
 fn correct(inout history: History, truth: Condition, configured: text) {
-  if exists o in history.entries: o.status == -1 { return }
   let failures = [o for o in history.entries where o.isLastFailure]
   if recordedRole(history.entries) != Some(truth.role) or failures != [] and not truth.hasFailed {
     history.entries := append(if truth.hasFailed then failures else [], entryFor(truth.role))
   }
   if truth.definition == configured and truth.role != Inactive { history.changedSinceStart := None }
 }
+
+/// The instances with an operation in flight, whose true state the cluster cannot know yet.
+fn inFlightOn(node: NodeEntry): set<Instance> =
+  {
+    Instance(name: h.name, number: h.number)
+    for h in nodeHistoryOf(node).histories
+    where exists o in h.entries: o.status == -1
+  }
 
 /// Corrects the histories and fail counts of an online node.
 fn correctNode(inout node: NodeEntry, cib: Cib, conditions: Conditions) {
@@ -148,7 +155,10 @@ fn correctNode(inout node: NodeEntry, cib: Cib, conditions: Conditions) {
   node := withNodeHistory(node, sorted(own))
 }
 
-/// The verdict on a transition: its disruptions that the true state would not have caused, and the members that it rightly fences.
+/// Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
+fn isDown(node: NodeEntry): bool = node.nodeState == None or isClean(node) and activeIn(nodeHistoryOf(node)) != []
+
+/// The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
 type Review = { place: SequenceNumber, needless: set<Disruption>, rightlyFenced: set<Node> }
 
 fn reviewOf(transition: Transition, cluster: Cluster, place: SequenceNumber, truth: map<Node, Conditions>): Review {
@@ -156,12 +166,17 @@ fn reviewOf(transition: Transition, cluster: Cluster, place: SequenceNumber, tru
   var needless: set<Disruption> = {}
   if planned != {} {
     var cib = cluster.cib with { nodes: transition.work.cib.nodes }
-    for n, h in cluster.hosts & keys(truth) { correctNode(cib.nodes[h], cluster.cib, truth[n]) }
+    for n, h in cluster.hosts
+      & keys(truth) {
+      correctNode(cib.nodes[h], cluster.cib, truth[n] - inFlightOn(cluster.cib.nodes[h]))
+    }
     if cib.nodes != transition.work.cib.nodes {
       needless := planned - disruptionsIn(runScheduler(cib), cluster)
     }
   }
-  let fenced = { n for n in keys(cluster.hosts) where FencesMember(n) in planned - needless }
+  let fenced =
+    { n for n in keys(cluster.hosts) where FencesMember(n) in planned - needless }
+      + { n for n, h in cluster.hosts where isDown(cluster.cib.nodes[h]) }
   return Review(place: place, needless: needless, rightlyFenced: fenced)
 }
 

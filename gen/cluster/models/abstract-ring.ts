@@ -16,6 +16,7 @@ import {
   intersect,
   keepKeys,
   keysOf,
+  meets,
   merge,
   pairs,
   put,
@@ -67,77 +68,108 @@ import {
   type QuorumsIntersect,
   QuorumsIntersectShape,
 } from '../../cluster/properties.ts'
-import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
+import {
+  type Regular,
+  RegularShape,
+  type Ring,
+  RingShape,
+  type SyncDone,
+  SyncDoneShape,
+  type Transitional,
+  TransitionalShape,
+} from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * The abstract ring of the controller's models. One additional node, `Room`, provides membership and total order as extended virtual
  * synchrony does, and holds the power switches. `RoomPort` connects each member to it, and simulates the fence devices.
- * `cluster/models/ring-refinement` compares it with Totem.
+ * `cluster/models/ring-refinement` checks that EVS and votequorum refine it.
+ *
+ * A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
+ * every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered in between.
  */
 
 const file = 'spec/cluster/models/abstract-ring.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-/** spec/cluster/models/abstract-ring.mu:14 */
+/** spec/cluster/models/abstract-ring.mu:17 */
 export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:16 */
-export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly word: CibWord }
+/** spec/cluster/models/abstract-ring.mu:19 */
+export type Carry = Rec & { readonly kind: 'Carry'; readonly word: CibWord }
 
-/** spec/cluster/models/abstract-ring.mu:17 */
-export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said> }
+/**
+ * With `transitional`, the messages are delivered in the transitional configuration.
+ * (spec/cluster/models/abstract-ring.mu:21)
+ */
+export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said>; readonly transitional: boolean }
 
-/** spec/cluster/models/abstract-ring.mu:18 */
+/** spec/cluster/models/abstract-ring.mu:22 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/abstract-ring.mu:19 */
+/** spec/cluster/models/abstract-ring.mu:23 */
+export type Ready = Rec & { readonly kind: 'Ready'; readonly ring: Ring }
+
+/** spec/cluster/models/abstract-ring.mu:24 */
+export type Synced = Rec & { readonly kind: 'Synced'; readonly members: SortedSet<NodeId> }
+
+/** spec/cluster/models/abstract-ring.mu:25 */
 export type Here = Rec & { readonly kind: 'Here' }
 
 /**
  * `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
- * (spec/cluster/models/abstract-ring.mu:21)
+ * (spec/cluster/models/abstract-ring.mu:27)
  */
 export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
 
-/** spec/cluster/models/abstract-ring.mu:22 */
+/** spec/cluster/models/abstract-ring.mu:28 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:23 */
+/** spec/cluster/models/abstract-ring.mu:29 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:24 */
+/** spec/cluster/models/abstract-ring.mu:30 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/cluster/models/abstract-ring.mu:26 */
+/** spec/cluster/models/abstract-ring.mu:32 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:27 */
+/** spec/cluster/models/abstract-ring.mu:33 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:29) */
+/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:35) */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
- * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Mend`: the
- * network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:33)
+ * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
+ * the others do receive that message, in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
+ * `BootAlone`: the next daemon to start forms a ring of its own. `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
+ * (spec/cluster/models/abstract-ring.mu:40)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:34 */
+/** spec/cluster/models/abstract-ring.mu:41 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:35 */
+/** spec/cluster/models/abstract-ring.mu:42 */
+export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
+
+/** spec/cluster/models/abstract-ring.mu:43 */
+export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
+
+/** spec/cluster/models/abstract-ring.mu:44 */
+export type BootAlone = Rec & { readonly kind: 'BootAlone' }
+
+/** spec/cluster/models/abstract-ring.mu:45 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/cluster/models/abstract-ring.mu:36 */
+/** spec/cluster/models/abstract-ring.mu:46 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:37 */
+/** spec/cluster/models/abstract-ring.mu:47 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:39) */
+/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:49) */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
 export const SaidShape: RecordShape = {
@@ -151,14 +183,17 @@ export const CarryShape: RecordShape = {
   kind: 'record',
   name: 'Carry',
   tag: true,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'word', shape: CibWordShape }],
+  fields: [{ name: 'word', shape: CibWordShape }],
 }
 
 export const OrderedShape: RecordShape = {
   kind: 'record',
   name: 'Ordered',
   tag: true,
-  fields: [{ name: 'words', shape: { kind: 'list', of: SaidShape } }],
+  fields: [
+    { name: 'words', shape: { kind: 'list', of: SaidShape } },
+    { name: 'transitional', shape: { kind: 'bool' } },
+  ],
 }
 
 export const FormedShape: RecordShape = {
@@ -166,6 +201,20 @@ export const FormedShape: RecordShape = {
   name: 'Formed',
   tag: true,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const ReadyShape: RecordShape = {
+  kind: 'record',
+  name: 'Ready',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
+export const SyncedShape: RecordShape = {
+  kind: 'record',
+  name: 'Synced',
+  tag: true,
+  fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
 export const HereShape: RecordShape = { kind: 'record', name: 'Here', tag: true, fields: [] }
@@ -223,6 +272,22 @@ export const TearShape: RecordShape = {
   fields: [{ name: 'alone', shape: { kind: 'node' } }],
 }
 
+export const StraddleShape: RecordShape = {
+  kind: 'record',
+  name: 'Straddle',
+  tag: true,
+  fields: [{ name: 'alone', shape: { kind: 'node' } }],
+}
+
+export const LoseTokenShape: RecordShape = {
+  kind: 'record',
+  name: 'LoseToken',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const BootAloneShape: RecordShape = { kind: 'record', name: 'BootAlone', tag: true, fields: [] }
+
 export const MendShape: RecordShape = { kind: 'record', name: 'Mend', tag: true, fields: [] }
 
 export const UnplugShape: RecordShape = {
@@ -243,8 +308,9 @@ const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
 const Welcome$ = maker<Welcome>('kind', 'boots')
 const ContactLost$ = maker<ContactLost>('kind', 'machines')
 const KillDaemon$ = maker<KillDaemon>('kind')
+const Synced$ = maker<Synced>('kind', 'members')
 const Said$ = maker<Said>('word', 'from')
-const Ordered$ = maker<Ordered>('kind', 'words')
+const Ordered$ = maker<Ordered>('kind', 'words', 'transitional')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const Switched$ = maker<Switched>('kind', 'node')
 const Ring$ = maker<Ring>('rep', 'seq')
@@ -253,9 +319,11 @@ const switches$ = maker<Switches>('kind', 'node')
 const tells$ = maker<Tells>('kind', 'node')
 const Here$ = maker<Here>('kind')
 const Booted$ = maker<Booted>('kind', 'boots')
-const Carry$ = maker<Carry>('kind', 'ring', 'word')
+const Carry$ = maker<Carry>('kind', 'word')
+const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const Ready$ = maker<Ready>('kind', 'ring')
 const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
@@ -295,7 +363,7 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:42)
+ * (spec/cluster/models/abstract-ring.mu:52)
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
@@ -318,7 +386,11 @@ export interface RoomState {
   readonly dying: SortedSet<NodeId>
   /** The machines in `config.outside` whose daemon runs. */
   readonly present: SortedSet<NodeId>
+  /** The members that have not sent `Ready` for their ring. */
+  readonly unready: SortedSet<NodeId>
   readonly torn: SortedSet<NodeId>
+  readonly straddled: boolean
+  readonly bootsAlone: boolean
   /** Machines that are losing their power, and the fencers that wait for it. */
   readonly switched: SortedMap<NodeId, SortedSet<NodeId>>
   readonly off: SortedSet<NodeId>
@@ -338,7 +410,10 @@ function freshOfRoom(): RoomState {
     rounds: emptyMap<NodeId, List<CibWord>>(),
     dying: emptySet<NodeId>(),
     present: emptySet<NodeId>(),
+    unready: emptySet<NodeId>(),
     torn: emptySet<NodeId>(),
+    straddled: false,
+    bootsAlone: false,
     switched: emptyMap<NodeId, SortedSet<NodeId>>(),
     off: emptySet<NodeId>(),
     boots: emptyMap<NodeId, number>(),
@@ -354,7 +429,10 @@ function copyOfRoom(state: RoomState): Open<RoomState> {
     rounds: state.rounds,
     dying: state.dying,
     present: state.present,
+    unready: state.unready,
     torn: state.torn,
+    straddled: state.straddled,
+    bootsAlone: state.bootsAlone,
     switched: state.switched,
     off: state.off,
     boots: state.boots,
@@ -370,139 +448,183 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
     .with('Part', () => (x, { body }) => onPart(x, body as Part))
     .with('Tear', () => (x, { body }) => onTear(x, body as Tear))
+    .with('Straddle', () => (x, { body }) => onStraddle(x, body as Straddle))
+    .with('LoseToken', () => (x, { body }) => onLoseToken(x, body as LoseToken))
+    .with('BootAlone', () => x => onBootAlone(x))
     .with('Mend', () => x => onMend(x))
     .with('KillAll', () => x => onKillAll(x))
     .with('Switch', () => (x, { body, from }) => onSwitch(x, body as Switch, from))
     .with('Unplug', () => (x, { body }) => onUnplug(x, body as Unplug))
+    .with('Ready', () => (x, { body, from }) => onReady(x, body as Ready, from))
     .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:73 */
+/** spec/cluster/models/abstract-ring.mu:87 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
-  if (x.asked(14, has(state.off, peer))) {
-    state.off = x.wrote(15, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '76:22')))
+  if (x.asked(17, has(state.off, peer))) {
+    state.off = x.wrote(18, without(state.off, setOf<NodeId>([peer])))
+    state.boots = x.wrote(19, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '90:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
-  if (x.asked(17, has(config.outside, peer))) {
-    state.present = x.wrote(18, union(state.present, setOf<NodeId>([peer])))
+  if (x.asked(20, has(config.outside, peer))) {
+    state.present = x.wrote(21, union(state.present, setOf<NodeId>([peer])))
+  } else if (x.asked(22, state.bootsAlone)) {
+    state.bootsAlone = x.wrote(23, false)
+    x.emit(ContactLost$({ kind: 'ContactLost', machines: union(keysOf(state.rings), setOf<NodeId>([peer])) }))
+    form(x, setOf<NodeId>([peer]))
   } else {
     form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:86 */
+/** spec/cluster/models/abstract-ring.mu:104 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
-  state.dying = x.wrote(19, without(state.dying, setOf<NodeId>([peer])))
-  state.present = x.wrote(20, without(state.present, setOf<NodeId>([peer])))
-  if (x.asked(21, has(keysOf(state.switched), peer))) {
+  state.dying = x.wrote(24, without(state.dying, setOf<NodeId>([peer])))
+  state.present = x.wrote(25, without(state.present, setOf<NodeId>([peer])))
+  if (x.asked(26, has(keysOf(state.switched), peer))) {
     powerOff(x, peer)
   }
-  if (x.asked(22, has(keysOf(state.rings), peer))) {
+  if (x.asked(27, has(keysOf(state.rings), peer))) {
     withoutOfRoom(x, peer)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:92 */
+/** spec/cluster/models/abstract-ring.mu:110 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:93 */
+/** spec/cluster/models/abstract-ring.mu:111 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
-  state.torn = x.wrote(23, setOf<NodeId>([alone]))
+  state.torn = x.wrote(28, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:94 */
+/** spec/cluster/models/abstract-ring.mu:112 */
+function onStraddle(x: RoomWork, { alone }: Straddle): void {
+  const { state } = x
+  state.torn = x.wrote(29, setOf<NodeId>([alone]))
+  state.straddled = x.wrote(30, true)
+}
+
+/** spec/cluster/models/abstract-ring.mu:116 */
+function onLoseToken(x: RoomWork, { node }: LoseToken): void {
+  const { state } = x
+  if (x.asked(31, has(keysOf(state.rings), node))) {
+    form(x, peersOf(x, node))
+  }
+}
+
+/** spec/cluster/models/abstract-ring.mu:119 */
+function onBootAlone(x: RoomWork): void {
+  const { state } = x
+  state.bootsAlone = x.wrote(32, true)
+}
+
+/** spec/cluster/models/abstract-ring.mu:120 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
   if (!x.asked(
-    24,
+    33,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '95:38'), valueAt(state.rings, b, '95:50'))
+        b => !same(valueAt(state.rings, a, '121:38'), valueAt(state.rings, b, '121:50'))
       )
     ),
-  )) return x.refuse(24)
+  )) return x.refuse(33)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:98 */
+/** spec/cluster/models/abstract-ring.mu:124 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
   if (!x.asked(
-    25,
+    34,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '99:38'), valueAt(state.rings, b, '99:50'))
+        b => same(valueAt(state.rings, a, '125:38'), valueAt(state.rings, b, '125:50'))
       )
     ),
-  )) return x.refuse(25)
+  )) return x.refuse(34)
   x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
-  state.dying = x.wrote(26, keysOf(state.rings))
-  state.rings = x.wrote(27, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(28, emptyMap<NodeId, List<CibWord>>())
+  state.dying = x.wrote(35, keysOf(state.rings))
+  state.rings = x.wrote(36, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(37, emptyMap<NodeId, List<CibWord>>())
+  state.unready = x.wrote(38, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:106 */
+/** spec/cluster/models/abstract-ring.mu:133 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:107 */
+/** spec/cluster/models/abstract-ring.mu:134 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:151 */
-function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
+/** spec/cluster/models/abstract-ring.mu:184 */
+function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
-  // too late: the next ring synchronises again
-  if (!x.asked(29, same(get(state.rings, peer), ring))) return x.refuse(29)
+  // the next ring has interrupted the synchronisation
+  if (!x.asked(39, same(get(state.rings, peer), ring))) return x.refuse(39)
+  state.unready = x.wrote(40, without(state.unready, setOf<NodeId>([peer])))
+  if (x.asked(41, !meets(state.unready, peersOf(x, peer)))) {
+    x.send(Synced$({ kind: 'Synced', members: peersOf(x, peer) }), peersOf(x, peer))
+  }
+}
+
+/** spec/cluster/models/abstract-ring.mu:190 */
+function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(42, has(keysOf(state.rings), peer))) return x.refuse(42) // its daemon is being killed
   const view = peersOf(x, peer)
-  state.rounds = x.wrote(30, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
+  state.rounds = x.wrote(43, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
-  for (let turn = 0; x.asked(31, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '156:5')
+  for (let turn = 0; x.asked(44, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '195:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '158:45'), 0, '158:45'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '197:45'), 0, '197:45'), from: n })),
       ),
     )
     state.rounds = x.wrote(
-      32,
+      45,
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '159:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '159:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '198:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '198:46'), 1)] as const
           ),
         ),
       ),
     )
   }
-  if (!x.asked(33, size(words) !== 0)) return x.refuse(33) // the round is not complete
-  if (x.asked(34, has(state.torn, peer))) {
-    state.torn = x.wrote(35, emptySet<NodeId>())
-    x.send(Ordered$({ kind: 'Ordered', words }), peer)
+  if (!x.asked(46, size(words) !== 0)) return x.refuse(46) // the round is not complete
+  if (x.asked(47, has(state.torn, peer))) {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
+    if (x.asked(48, state.straddled)) {
+      x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
+    }
+    state.torn = x.wrote(49, emptySet<NodeId>())
+    state.straddled = x.wrote(50, false)
     part(x, peer)
   } else {
-    x.send(Ordered$({ kind: 'Ordered', words }), view)
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:112 */
+/** spec/cluster/models/abstract-ring.mu:139 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -522,59 +644,68 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:124 */
+/** spec/cluster/models/abstract-ring.mu:151 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '127:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '154:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:131 */
+/** spec/cluster/models/abstract-ring.mu:158 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
   if (!x.asked(7, has(keysOf(state.rings), alone) && size(peersOf(x, alone)) > 1)) return
   x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, alone) }))
-  withoutOfRoom(x, alone)
+  form(x, without(peersOf(x, alone), setOf<NodeId>([alone])))
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:137 */
+/** spec/cluster/models/abstract-ring.mu:164 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
   state.rings = x.wrote(8, dropKeys(state.rings, setOf<NodeId>([node])))
   state.rounds = x.wrote(9, dropKeys(state.rounds, setOf<NodeId>([node])))
-  if (x.asked(10, size(others) !== 0)) {
+  state.unready = x.wrote(10, without(state.unready, setOf<NodeId>([node])))
+  if (x.asked(11, size(others) !== 0)) {
     form(x, others)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:143 */
+/** spec/cluster/models/abstract-ring.mu:171 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(11, int(state.highest + 1, '144:16'))
-  const ring = Ring$({ rep: min(view, '145:26'), seq: state.highest })
+  state.highest = x.wrote(12, int(state.highest + 1, '172:16'))
+  const ring = Ring$({ rep: min(view, '173:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
-  state.rings = x.wrote(12, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
-  state.rounds = x.wrote(13, dropKeys(state.rounds, view))
+  state.rings = x.wrote(13, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
+  state.unready = x.wrote(14, union(state.unready, view))
+  let words: List<Said> = List.of<Said>()
+  for (const [n2, queue] of pairs(keepKeys(state.rounds, view))) {
+    words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n2 }))))
+  }
+  if (x.asked(15, size(words) !== 0)) {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
+  }
+  state.rounds = x.wrote(16, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:71 */
+/** spec/cluster/models/abstract-ring.mu:85 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '71:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '85:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:170 */
+/** spec/cluster/models/abstract-ring.mu:211 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '171:68'))).map(
-      ([n, queue]) => n
-    ),
+    pairs(keepKeys(state.rounds, view)).filter(
+      ([n, queue]) => has(state.unready, n) || !isRound(itemAt(queue, 0, '212:84'))
+    ).map(([n, queue]) => n),
   )
   return size(free) === 0 && subset(view, keysOf(state.rounds)) ? view : free
 }
@@ -590,42 +721,57 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 114, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 115, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 118, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 119, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 120, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 125, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 128, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 132, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 139, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 140, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'if', file, line: 141, column: 8, text: 'others != {}' },
-  /* 11 */ { kind: 'assign', file, line: 144, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 147, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 13 */ { kind: 'assign', file, line: 148, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 14 */ { kind: 'if', file, line: 74, column: 8, text: 'peer in off' },
-  /* 15 */ { kind: 'assign', file, line: 75, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 16 */ { kind: 'assign', file, line: 76, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 17 */ { kind: 'if', file, line: 80, column: 8, text: 'peer in config.outside' },
-  /* 18 */ { kind: 'assign', file, line: 81, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 19 */ { kind: 'assign', file, line: 87, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 20 */ { kind: 'assign', file, line: 88, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 21 */ { kind: 'if', file, line: 89, column: 8, text: 'peer in keys(switched)' },
-  /* 22 */ { kind: 'if', file, line: 90, column: 8, text: 'peer in keys(rings)' },
-  /* 23 */ { kind: 'assign', file, line: 93, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 24 */ { kind: 'when', file, line: 95, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 25 */ { kind: 'when', file, line: 99, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 26 */ { kind: 'assign', file, line: 102, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 27 */ { kind: 'assign', file, line: 103, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 28 */ { kind: 'assign', file, line: 104, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 29 */ { kind: 'when', file, line: 152, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
-  /* 30 */ { kind: 'assign', file, line: 154, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 31 */ { kind: 'while', file, line: 156, column: 11, text: 'due(view) != {}' },
-  /* 32 */ { kind: 'assign', file, line: 159, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 33 */ { kind: 'when', file, line: 161, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 34 */ { kind: 'if', file, line: 162, column: 8, text: 'peer in torn' },
-  /* 35 */ { kind: 'assign', file, line: 163, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 0 */ { kind: 'assign', file, line: 141, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 142, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 145, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 146, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 147, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 152, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 155, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 159, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 166, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 167, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 168, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'if', file, line: 169, column: 8, text: 'others != {}' },
+  /* 12 */ { kind: 'assign', file, line: 172, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 13 */ { kind: 'assign', file, line: 175, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 14 */ { kind: 'assign', file, line: 176, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 15 */ { kind: 'if', file, line: 181, column: 8, text: 'words != []' },
+  /* 16 */ { kind: 'assign', file, line: 182, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 17 */ { kind: 'if', file, line: 88, column: 8, text: 'peer in off' },
+  /* 18 */ { kind: 'assign', file, line: 89, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 19 */ { kind: 'assign', file, line: 90, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 20 */ { kind: 'if', file, line: 94, column: 8, text: 'peer in config.outside' },
+  /* 21 */ { kind: 'assign', file, line: 95, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 22 */ { kind: 'if', file, line: 96, column: 15, text: 'bootsAlone' },
+  /* 23 */ { kind: 'assign', file, line: 97, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 24 */ { kind: 'assign', file, line: 105, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 25 */ { kind: 'assign', file, line: 106, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 26 */ { kind: 'if', file, line: 107, column: 8, text: 'peer in keys(switched)' },
+  /* 27 */ { kind: 'if', file, line: 108, column: 8, text: 'peer in keys(rings)' },
+  /* 28 */ { kind: 'assign', file, line: 111, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 29 */ { kind: 'assign', file, line: 113, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 30 */ { kind: 'assign', file, line: 114, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 31 */ { kind: 'if', file, line: 117, column: 8, text: 'node in keys(rings)' },
+  /* 32 */ { kind: 'assign', file, line: 119, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 33 */ { kind: 'when', file, line: 121, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 34 */ { kind: 'when', file, line: 125, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 35 */ { kind: 'assign', file, line: 128, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 36 */ { kind: 'assign', file, line: 129, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 37 */ { kind: 'assign', file, line: 130, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 38 */ { kind: 'assign', file, line: 131, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 39 */ { kind: 'when', file, line: 185, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 40 */ { kind: 'assign', file, line: 186, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 41 */ { kind: 'if', file, line: 187, column: 8, text: 'not unready meets peersOf(peer)' },
+  /* 42 */ { kind: 'when', file, line: 191, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 43 */ { kind: 'assign', file, line: 193, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 44 */ { kind: 'while', file, line: 195, column: 11, text: 'due(view) != {}' },
+  /* 45 */ { kind: 'assign', file, line: 198, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 46 */ { kind: 'when', file, line: 200, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 47 */ { kind: 'if', file, line: 201, column: 8, text: 'peer in torn' },
+  /* 48 */ { kind: 'if', file, line: 203, column: 10, text: 'straddled' },
+  /* 49 */ { kind: 'assign', file, line: 204, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 50 */ { kind: 'assign', file, line: 205, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -639,7 +785,10 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     },
     { name: 'dying', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'present', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unready', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'torn', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'straddled', shape: { kind: 'bool' }, durable: false },
+    { name: 'bootsAlone', shape: { kind: 'bool' }, durable: false },
     {
       name: 'switched',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
@@ -655,24 +804,34 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:50)
+ * (spec/cluster/models/abstract-ring.mu:60)
  */
 export const Room: Machine<RoomConfig, RoomState, {
-  hears: Gone | Part | Tear | Mend | KillAll | Unplug,
+  hears: Gone | Part | Tear | Straddle | LoseToken | BootAlone | Mend | KillAll | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn,
-  messages: Here | Switch | Carry | KillDaemon | Switched | Formed | Welcome | Ordered,
+  messages: Here | Switch | Ready | Carry | KillDaemon | Switched | Formed | Ordered | Welcome | Synced,
 }> = {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '84aaaf1a0cf5e2e8ed16e3875c28b8396560a4eb636e12a58dc0216106b05b1d',
+  hash: 'f7f9dcffce7fc8c3598e192845259aa8f3c69f91e8321e8bc9275b5be6d25ab6',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
   timers: [],
-  receives: [HereShape, SwitchShape, CarryShape],
-  hears: [GoneShape, PartShape, TearShape, MendShape, KillAllShape, UnplugShape],
-  sends: [KillDaemonShape, SwitchedShape, FormedShape, WelcomeShape, OrderedShape],
+  receives: [HereShape, SwitchShape, ReadyShape, CarryShape],
+  hears: [
+    GoneShape,
+    PartShape,
+    TearShape,
+    StraddleShape,
+    LoseTokenShape,
+    BootAloneShape,
+    MendShape,
+    KillAllShape,
+    UnplugShape,
+  ],
+  sends: [KillDaemonShape, SwitchedShape, FormedShape, OrderedShape, WelcomeShape, SyncedShape],
   emits: [PoweredOffShape, ContactLostShape, PoweredOnShape],
   sites: sitesOfRoom,
   rules: rulesOfRoom,
@@ -741,6 +900,7 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
+    .with('Synced', () => (x, { body }) => onSynced(x, body as Synced))
     .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
     .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
     .with('switches', () => (x, { body }) => onSwitches(x, body as Switches))
@@ -752,67 +912,78 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:199 */
+/** spec/cluster/models/abstract-ring.mu:240 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:200 */
+/** spec/cluster/models/abstract-ring.mu:241 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:204 */
+/** spec/cluster/models/abstract-ring.mu:245 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
-  const { config, state } = x
-  x.send(Carry$({ kind: 'Carry', ring: state.current, word: msg }), config.room)
+  const { config } = x
+  x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:205 */
-function onOrdered(x: RoomPortWork, { words }: Ordered): void {
-  const { state } = x
+/** spec/cluster/models/abstract-ring.mu:246 */
+function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
+  const { self, state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // the input is for an earlier incarnation
+  if (x.asked(3, transitional)) {
+    x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
+  }
   for (const said of words.items) {
     x.emit(Announced$({ kind: 'Announced', word: said.word, from: said.from }))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:209 */
+/** spec/cluster/models/abstract-ring.mu:251 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
-  const { config, state } = x
-  if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
-  state.current = x.wrote(4, ring)
+  const { config, self, state } = x
+  if (!x.asked(4, state.welcomed)) return x.refuse(4) // the input is for an earlier incarnation
+  x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
+  state.current = x.wrote(5, ring)
   x.emit(Regular$({ kind: 'Regular', ring, members }))
-  const votes = size(members)
-  state.complete = x.wrote(5, state.complete || votes >= config.all)
+  x.send(Ready$({ kind: 'Ready', ring }), config.room)
   if (x.asked(6, ring.seq === 1)) {
     x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: config.quorum > 1 }))
   }
+}
+
+/** spec/cluster/models/abstract-ring.mu:259 */
+function onSynced(x: RoomPortWork, { members }: Synced): void {
+  const { config, state } = x
+  if (!x.asked(7, state.welcomed)) return x.refuse(7) // the input is for an earlier incarnation
+  const votes = size(members)
+  state.complete = x.wrote(8, state.complete || votes >= config.all)
   x.emit(QuorumChanged$({
     kind: 'QuorumChanged',
     quorate: state.complete && votes >= config.quorum,
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '221:17') - 1, '221:17'),
+    expected: int(int(2 * config.quorum, '268:17') - 1, '268:17'),
   }))
-  x.emit(SyncDone$({ kind: 'SyncDone', ring }))
+  x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:226 */
+/** spec/cluster/models/abstract-ring.mu:273 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:227 */
+/** spec/cluster/models/abstract-ring.mu:274 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
-  if (x.asked(7, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
-    if (x.asked(8, config.lagging)) {
+  if (x.asked(9, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
+    if (x.asked(10, config.lagging)) {
       x.arm(switches(node), 1000)
     } else {
       x.send(Switch$({ kind: 'Switch', node }), config.room)
@@ -827,48 +998,48 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:238 */
+/** spec/cluster/models/abstract-ring.mu:285 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:239 */
+/** spec/cluster/models/abstract-ring.mu:286 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
-  if (!x.asked(9, state.welcomed)) return x.refuse(9) // the input is for an earlier incarnation
-  if (x.asked(10, config.slow)) {
+  if (!x.asked(11, state.welcomed)) return x.refuse(11) // the input is for an earlier incarnation
+  if (x.asked(12, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
     x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:247 */
+/** spec/cluster/models/abstract-ring.mu:294 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:249 */
+/** spec/cluster/models/abstract-ring.mu:296 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:250 */
+/** spec/cluster/models/abstract-ring.mu:297 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
-  if (x.asked(11, state.welcomed)) {
+  if (x.asked(13, state.welcomed)) {
     x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([self]) }))
   }
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:254 */
+/** spec/cluster/models/abstract-ring.mu:301 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:255 */
+/** spec/cluster/models/abstract-ring.mu:302 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -896,18 +1067,20 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 256, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 201, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 206, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 3 */ { kind: 'when', file, line: 210, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 214, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 6 */ { kind: 'if', file, line: 215, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'if', file, line: 228, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 8 */ { kind: 'if', file, line: 229, column: 10, text: 'config.lagging' },
-  /* 9 */ { kind: 'when', file, line: 240, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 10 */ { kind: 'if', file, line: 241, column: 8, text: 'config.slow' },
-  /* 11 */ { kind: 'if', file, line: 251, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'when', file, line: 303, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 242, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 247, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 3 */ { kind: 'if', file, line: 248, column: 8, text: 'transitional' },
+  /* 4 */ { kind: 'when', file, line: 252, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 5 */ { kind: 'assign', file, line: 254, column: 5, text: 'current := ring', field: 'current' },
+  /* 6 */ { kind: 'if', file, line: 257, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'when', file, line: 260, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 8 */ { kind: 'assign', file, line: 262, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 9 */ { kind: 'if', file, line: 275, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 10 */ { kind: 'if', file, line: 276, column: 10, text: 'config.lagging' },
+  /* 11 */ { kind: 'when', file, line: 287, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 12 */ { kind: 'if', file, line: 288, column: 8, text: 'config.slow' },
+  /* 13 */ { kind: 'if', file, line: 298, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -921,11 +1094,12 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:177) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:218) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
   emits: Dark
     | Booted
+    | Transitional
     | Announced
     | Regular
     | QuorumsIntersect
@@ -934,12 +1108,12 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | Surveyed
     | Shot
     | ContactLost,
-  messages: Welcome | Ordered | Formed | Switched | KillDaemon | Here | Carry | Switch,
+  messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Carry | Ready | Switch,
 }> = {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: '8cc47025067fbac3b5f79d7162bb544f99af95b1087092c7cb911c48c5ea1a88',
+  hash: 'a0af51fc0d7c2274b88aadd66bbb607676179d7fa0cd87aa7c209091800c2fa6',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -947,12 +1121,13 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     { kind: 'record', name: 'switches', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
     { kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
   ],
-  receives: [WelcomeShape, OrderedShape, FormedShape, SwitchedShape, KillDaemonShape],
+  receives: [WelcomeShape, OrderedShape, FormedShape, SyncedShape, SwitchedShape, KillDaemonShape],
   hears: [AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
-  sends: [HereShape, CarryShape, SwitchShape],
+  sends: [HereShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
     DarkShape,
     BootedShape,
+    TransitionalShape,
     AnnouncedShape,
     RegularShape,
     QuorumsIntersectShape,

@@ -29,7 +29,7 @@ import {
   PlannedShape,
 } from '../../cluster/messages.ts'
 import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
-import type { Own } from '../../cluster/outcomes.ts'
+import { type Own, withOutdatedParameters } from '../../cluster/outcomes.ts'
 import type { Step } from '../../cluster/steps.ts'
 import type { History } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
@@ -61,18 +61,21 @@ const Clock$ = maker<Clock>('kind', 'now')
 const Predicted$ = maker<Predicted>('kind', 'actions')
 const Command$ = maker<Command>('kind', 'wish')
 
-/** spec/cluster/models/dry-run.mu:15 */
+/** The history after a change of parameters that the agent cannot reload. (spec/cluster/models/dry-run.mu:16) */
 export function needingRestart(own: Own): Own {
-  return alter(own, {
+  const changed = withOutdatedParameters(own, setOf<string>(['web']))
+  return alter(changed, {
     histories: new List<History>(
-      own.histories.items.map(h => h.name === 'web' ? alter(h, { changedSinceStart: 'Restarting' }) : h),
+      changed.histories.items.map(
+        h => h.changedSinceStart === null ? h : alter(h, { changedSinceStart: 'Restarting' })
+      ),
     ),
   })
 }
 
 /**
  * The state in which a request on the first node leaves the cluster, before the cluster reacts.
- * (spec/cluster/models/dry-run.mu:21)
+ * (spec/cluster/models/dry-run.mu:27)
  */
 export function afterRequest(state2: Situation, wish: Wish): Situation {
   let state3: Situation = state2
@@ -84,8 +87,8 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
         nodes: replaceAt(
           state3.cib.nodes,
           0,
-          withNodeFlag(itemAt(state3.cib.nodes, 0, '24:51'), 'standby', true),
-          '24:16',
+          withNodeFlag(itemAt(state3.cib.nodes, 0, '30:51'), 'standby', true),
+          '30:16',
         ),
       }),
     })
@@ -97,14 +100,14 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
   return state3
 }
 
-/** spec/cluster/models/dry-run.mu:31 */
+/** spec/cluster/models/dry-run.mu:37 */
 export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
   let actions: SortedSet<RoleChange> = emptySet<RoleChange>()
   const limit = maxTransitions(cluster.cib)
   for (let turn = 0; size(planOf(state2.cib).steps) !== 0; turn++) {
-    round(turn, limit, '35:3')
+    round(turn, limit, '41:3')
     const result = executePlan(
       state2,
       planOf(state2.cib),
@@ -119,7 +122,7 @@ export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
             actions = union(
               actions,
               setOf<RoleChange>(
-                [RoleChange$({ node: valueAt(nodes, h2, '40:49'), resource: job.name, task: job.task })],
+                [RoleChange$({ node: valueAt(nodes, h2, '46:49'), resource: job.name, task: job.task })],
               ),
             )
             break matched
@@ -174,7 +177,7 @@ function react(name: string): Reaction<ForecasterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/dry-run.mu:53 */
+/** spec/cluster/models/dry-run.mu:59 */
 function onPreview(x: ForecasterWork, { wish }: Preview): void {
   const { state } = x
   if (!x.asked(0, state.previewed === null && !state.unanswered)) return x.refuse(0) // one command at a time
@@ -182,7 +185,7 @@ function onPreview(x: ForecasterWork, { wish }: Preview): void {
   x.emit(Clock$({ kind: 'Clock', now: 0 }))
 }
 
-/** spec/cluster/models/dry-run.mu:58 */
+/** spec/cluster/models/dry-run.mu:64 */
 function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   const { state } = x
   if (!x.asked(2, state.previewed !== null)) return x.refuse(2) // no dry run waits for an idle cluster
@@ -196,7 +199,7 @@ function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   } else {}
 }
 
-/** spec/cluster/models/dry-run.mu:65 */
+/** spec/cluster/models/dry-run.mu:71 */
 function onAnswer(x: ForecasterWork): void {
   const { state } = x
   state.unanswered = x.wrote(6, false)
@@ -209,13 +212,13 @@ const settings: Settings<ForecasterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 54, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
-  /* 1 */ { kind: 'assign', file, line: 55, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
-  /* 2 */ { kind: 'when', file, line: 59, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 3 */ { kind: 'when', file, line: 59, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 4 */ { kind: 'assign', file, line: 60, column: 5, text: 'previewed := None', field: 'previewed' },
-  /* 5 */ { kind: 'assign', file, line: 61, column: 5, text: 'unanswered := true', field: 'unanswered' },
-  /* 6 */ { kind: 'assign', file, line: 65, column: 24, text: 'unanswered := false', field: 'unanswered' },
+  /* 0 */ { kind: 'when', file, line: 60, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
+  /* 2 */ { kind: 'when', file, line: 65, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 3 */ { kind: 'when', file, line: 65, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 4 */ { kind: 'assign', file, line: 66, column: 5, text: 'previewed := None', field: 'previewed' },
+  /* 5 */ { kind: 'assign', file, line: 67, column: 5, text: 'unanswered := true', field: 'unanswered' },
+  /* 6 */ { kind: 'assign', file, line: 71, column: 24, text: 'unanswered := false', field: 'unanswered' },
 ]
 
 const rules: Rules<ForecasterConfig, ForecasterState> = {
@@ -230,7 +233,7 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
 
 /**
  * A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
- * (spec/cluster/models/dry-run.mu:48)
+ * (spec/cluster/models/dry-run.mu:54)
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   hears: Preview | Planned | Answer,
@@ -240,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '5b9d98e2a7c62de1f36866cc49bc72bb099902935f8d021111adeeb5ca2f2814',
+  hash: '6c430102f6d02a7ed35f5dfcdee86853d3ed652af32c25cbea003993c5a8094b',
   config: settings.fields,
   phases: [],
   state: rules.state,

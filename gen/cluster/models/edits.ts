@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8adda1c179ee7cf213b8a39ca18a7d5a442d7ef89cf8b8b5ed597eab7caa6a8b',
+  hash: 'ee96bfe3fc4a2e4e8bcf2b54df5f83d830710ecd1084d4bc14e2f1b4d3dbd349',
   config: settings.fields,
   phases: [],
   state: rules.state,

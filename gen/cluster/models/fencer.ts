@@ -23,6 +23,10 @@ import {
   FencingOverShape,
   type FencingWanted,
   FencingWantedShape,
+  type RebootBegan,
+  RebootBeganShape,
+  type RebootSettled,
+  RebootSettledShape,
   type Rejoined,
   RejoinedShape,
   type Request,
@@ -34,6 +38,10 @@ import {
   SurveyShape,
   type Surveyed,
   SurveyedShape,
+  type SwitchedOffLate,
+  SwitchedOffLateShape,
+  type TargetRuns,
+  TargetRunsShape,
 } from '../../cluster/fencer.ts'
 import { working } from '../../cluster/models/abstract-ring.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
@@ -55,19 +63,19 @@ export type Flap = Rec & { readonly kind: 'Flap' }
 /** spec/cluster/models/fencer.mu:13 */
 export type Refuse = Rec & { readonly kind: 'Refuse' }
 
-/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:104) */
+/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:116) */
 export type SwitchSupply = Rec & { readonly kind: 'SwitchSupply'; readonly device: string; readonly action: string }
 
-/** spec/cluster/models/fencer.mu:105 */
+/** spec/cluster/models/fencer.mu:117 */
 export type SupplySwitched = Rec & { readonly kind: 'SupplySwitched'; readonly device: string }
 
 /**
  * Environment inputs. `TakeTurn`: this fencer gets its turn. `Merge`: a new ring that includes the target makes its attempt void.
- * (spec/cluster/models/fencer.mu:124)
+ * (spec/cluster/models/fencer.mu:136)
  */
 export type TakeTurn = Rec & { readonly kind: 'TakeTurn' }
 
-/** spec/cluster/models/fencer.mu:125 */
+/** spec/cluster/models/fencer.mu:137 */
 export type Merge = Rec & { readonly kind: 'Merge' }
 
 export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
@@ -94,11 +102,13 @@ export const MergeShape: RecordShape = { kind: 'record', name: 'Merge', tag: tru
 
 const acts$ = maker<Acts>('kind', 'action')
 const answers$ = maker<Named>('kind')
+const replies$ = maker<Named>('kind')
 const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
@@ -112,8 +122,11 @@ export interface SwitchesConfig {}
 
 export interface SwitchesState {
   readonly away: boolean
-  /** The target has lost its power since it was last on the ring. */
+  /** The target has lost its power since it could last start a resource. */
   readonly dead: boolean
+  /** The controller starts nothing on a target that has restarted. */
+  readonly held: boolean
+  readonly returned: boolean
   readonly off: SortedSet<string>
   /** The device that was called last. `worked` records whether that call succeeds. */
   readonly called: string
@@ -131,11 +144,15 @@ const acts = (action: string): Acts => acts$({ kind: 'acts', action })
 
 const answers: Named = answers$({ kind: 'answers' })
 
+const replies: Named = replies$({ kind: 'replies' })
+
 /** The state before `start`. */
 function freshOfSwitches(): SwitchesState {
   return {
     away: false,
     dead: false,
+    held: false,
+    returned: false,
     off: emptySet<string>(),
     called: '',
     worked: false,
@@ -149,6 +166,8 @@ function copyOfSwitches(state: SwitchesState): Open<SwitchesState> {
   return {
     away: state.away,
     dead: state.dead,
+    held: state.held,
+    returned: state.returned,
     off: state.off,
     called: state.called,
     worked: state.worked,
@@ -167,30 +186,35 @@ function reactOfSwitches(name: string): Reaction<SwitchesWork> {
     .with('Refuse', () => x => onRefuse(x))
     .with('acts', () => (x, { body }) => onActs(x, body as Acts))
     .with('answers', () => x => onAnswers(x))
+    .with('RebootBegan', () => x => onRebootBegan(x))
+    .with('RebootSettled', () => x => onRebootSettled(x))
+    .with('SwitchedOffLate', () => x => onSwitchedOffLate(x))
+    .with('replies', () => x => onReplies(x))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:29 */
+/** spec/cluster/models/fencer.mu:33 */
 function onStart(x: SwitchesWork): void {
   install(x)
 }
 
-/** spec/cluster/models/fencer.mu:30 */
+/** spec/cluster/models/fencer.mu:34 */
 function onFlap(x: SwitchesWork): void {
   const { state } = x
   const restarted = state.dead
   state.away = x.wrote(1, !state.away)
-  state.dead = x.wrote(2, state.dead && state.away)
-  state.believed = x.wrote(3, false)
-  state.off = x.wrote(4, emptySet<string>())
+  state.dead = x.wrote(2, state.dead && (state.away || state.held))
+  state.returned = x.wrote(3, restarted && !state.away)
+  state.believed = x.wrote(4, false)
+  state.off = x.wrote(5, emptySet<string>())
   install(x)
-  if (x.asked(5, !state.away)) {
+  if (x.asked(6, !state.away)) {
     x.emit(Rejoined$({ kind: 'Rejoined', node: 2, restarted }))
   }
 }
 
-/** spec/cluster/models/fencer.mu:49 */
+/** spec/cluster/models/fencer.mu:54 */
 function onSurvey(x: SwitchesWork, { node }: Survey): void {
   const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
   const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
@@ -204,51 +228,76 @@ function onSurvey(x: SwitchesWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:58 */
+/** spec/cluster/models/fencer.mu:63 */
 function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   const { state } = x
-  state.called = x.wrote(6, device)
-  state.worked = x.wrote(7, true)
+  state.called = x.wrote(7, device)
+  state.worked = x.wrote(8, true)
   x.arm(acts(action), 1000)
 }
 
-/** spec/cluster/models/fencer.mu:63 */
+/** spec/cluster/models/fencer.mu:68 */
 function onRefuse(x: SwitchesWork): void {
   const { state } = x
-  state.worked = x.wrote(8, false)
+  state.worked = x.wrote(9, false)
 }
 
-/** spec/cluster/models/fencer.mu:64 */
+/** spec/cluster/models/fencer.mu:69 */
 function onActs(x: SwitchesWork, { action }: Acts): void {
   const { state } = x
-  if (x.asked(9, state.worked)) {
+  if (x.asked(10, state.worked)) {
     state.off = x.wrote(
-      10,
+      11,
       action === 'off'
         ? union(state.off, setOf<string>([state.called]))
         : without(state.off, setOf<string>([state.called])),
     )
     state.dead = x.wrote(
-      11,
+      12,
       state.dead || state.called === 'board' || same(state.off, setOf<string>(['left', 'right'])),
     )
   }
   x.arm(answers, 1000)
 }
 
-/** spec/cluster/models/fencer.mu:71 */
+/** spec/cluster/models/fencer.mu:76 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
   x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
 }
 
-/** spec/cluster/models/fencer.mu:72 */
-function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
+/** spec/cluster/models/fencer.mu:77 */
+function onRebootBegan(x: SwitchesWork): void {
   const { state } = x
-  state.believed = x.wrote(12, done2)
+  state.held = x.wrote(13, true)
 }
 
-/** spec/cluster/models/fencer.mu:40 */
+/** spec/cluster/models/fencer.mu:78 */
+function onRebootSettled(x: SwitchesWork): void {
+  const { state } = x
+  state.held = x.wrote(14, false)
+  if (x.asked(15, state.returned)) {
+    state.dead = x.wrote(16, false)
+  }
+}
+
+/** spec/cluster/models/fencer.mu:82 */
+function onSwitchedOffLate(x: SwitchesWork): void {
+  x.arm(replies, 1000)
+}
+
+/** spec/cluster/models/fencer.mu:83 */
+function onReplies(x: SwitchesWork): void {
+  x.emit(TargetRuns$({ kind: 'TargetRuns', node: 2 }))
+}
+
+/** spec/cluster/models/fencer.mu:84 */
+function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
+  const { state } = x
+  state.believed = x.wrote(17, done2)
+}
+
+/** spec/cluster/models/fencer.mu:45 */
 function install(x: SwitchesWork): void {
   const { self, state } = x
   x.emit(Regular$({
@@ -279,25 +328,32 @@ const settingsOfSwitches: Settings<SwitchesConfig> = {
 }
 
 const sitesOfSwitches: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 42, column: 8, text: 'away' },
-  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'away := not away', field: 'away' },
-  /* 2 */ { kind: 'assign', file, line: 34, column: 5, text: 'dead := dead and away', field: 'dead' },
-  /* 3 */ { kind: 'assign', file, line: 35, column: 5, text: 'believed := false', field: 'believed' },
-  /* 4 */ { kind: 'assign', file, line: 36, column: 5, text: 'off := {}', field: 'off' },
-  /* 5 */ { kind: 'if', file, line: 38, column: 8, text: 'not away' },
-  /* 6 */ { kind: 'assign', file, line: 59, column: 5, text: 'called := device', field: 'called' },
-  /* 7 */ { kind: 'assign', file, line: 60, column: 5, text: 'worked := true', field: 'worked' },
-  /* 8 */ { kind: 'assign', file, line: 63, column: 15, text: 'worked := false', field: 'worked' },
-  /* 9 */ { kind: 'if', file, line: 65, column: 8, text: 'worked' },
-  /* 10 */ { kind: 'assign', file, line: 66, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
-  /* 11 */ { kind: 'assign', file, line: 67, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
-  /* 12 */ { kind: 'assign', file, line: 72, column: 26, text: 'believed := done', field: 'believed' },
+  /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 37, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 38, column: 5, text: 'dead := dead and (away or held)', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 39, column: 5, text: 'returned := restarted and not away', field: 'returned' },
+  /* 4 */ { kind: 'assign', file, line: 40, column: 5, text: 'believed := false', field: 'believed' },
+  /* 5 */ { kind: 'assign', file, line: 41, column: 5, text: 'off := {}', field: 'off' },
+  /* 6 */ { kind: 'if', file, line: 43, column: 8, text: 'not away' },
+  /* 7 */ { kind: 'assign', file, line: 64, column: 5, text: 'called := device', field: 'called' },
+  /* 8 */ { kind: 'assign', file, line: 65, column: 5, text: 'worked := true', field: 'worked' },
+  /* 9 */ { kind: 'assign', file, line: 68, column: 15, text: 'worked := false', field: 'worked' },
+  /* 10 */ { kind: 'if', file, line: 70, column: 8, text: 'worked' },
+  /* 11 */ { kind: 'assign', file, line: 71, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 12 */ { kind: 'assign', file, line: 72, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 13 */ { kind: 'assign', file, line: 77, column: 20, text: 'held := true', field: 'held' },
+  /* 14 */ { kind: 'assign', file, line: 79, column: 5, text: 'held := false', field: 'held' },
+  /* 15 */ { kind: 'if', file, line: 80, column: 8, text: 'returned' },
+  /* 16 */ { kind: 'assign', file, line: 80, column: 19, text: 'dead := false', field: 'dead' },
+  /* 17 */ { kind: 'assign', file, line: 84, column: 26, text: 'believed := done', field: 'believed' },
 ]
 
 const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
   state: [
     { name: 'away', shape: { kind: 'bool' }, durable: false },
     { name: 'dead', shape: { kind: 'bool' }, durable: false },
+    { name: 'held', shape: { kind: 'bool' }, durable: false },
+    { name: 'returned', shape: { kind: 'bool' }, durable: false },
     { name: 'off', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'called', shape: { kind: 'text' }, durable: false },
     { name: 'worked', shape: { kind: 'bool' }, durable: false },
@@ -310,25 +366,35 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
 
 /** spec/cluster/models/fencer.mu:15 */
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
-  hears: Flap | Survey | Shoot | Refuse | FencingOver,
-  emits: Regular | FencingWanted | Rejoined | Surveyed | Shot,
+  hears: Flap | Survey | Shoot | Refuse | RebootBegan | RebootSettled | SwitchedOffLate | FencingOver,
+  emits: Regular | FencingWanted | Rejoined | Surveyed | Shot | TargetRuns,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Switches',
   module: 'cluster/models/fencer',
-  hash: '4fe03b43d806e1ba56e83f069f14712f4a6add84cd11e185a0cd0bdadc8e8fbb',
+  hash: 'fac4cc662db135ab6b332b2e70fe531ff59197bf2f181929090b7862d44f76f1',
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
   timers: [
     { kind: 'record', name: 'acts', tag: true, fields: [{ name: 'action', shape: { kind: 'text' } }] },
     { kind: 'record', name: 'answers', tag: true, fields: [] },
+    { kind: 'record', name: 'replies', tag: true, fields: [] },
   ],
   receives: [],
-  hears: [FlapShape, SurveyShape, ShootShape, RefuseShape, FencingOverShape],
+  hears: [
+    FlapShape,
+    SurveyShape,
+    ShootShape,
+    RefuseShape,
+    RebootBeganShape,
+    RebootSettledShape,
+    SwitchedOffLateShape,
+    FencingOverShape,
+  ],
   sends: [],
-  emits: [RegularShape, FencingWantedShape, RejoinedShape, SurveyedShape, ShotShape],
+  emits: [RegularShape, FencingWantedShape, RejoinedShape, SurveyedShape, ShotShape, TargetRunsShape],
   sites: sitesOfSwitches,
   rules: rulesOfSwitches,
   configure: (self, given) => configure(settingsOfSwitches, self, given),
@@ -373,7 +439,7 @@ function reactOfLevels(name: string): Reaction<LevelsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:81 */
+/** spec/cluster/models/fencer.mu:93 */
 function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
@@ -381,7 +447,7 @@ function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/fencer.mu:84 */
+/** spec/cluster/models/fencer.mu:96 */
 function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
@@ -394,9 +460,9 @@ const settingsOfLevels: Settings<LevelsConfig> = {
 }
 
 const sitesOfLevels: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'device == "board"' },
-  /* 1 */ { kind: 'assign', file, line: 82, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
-  /* 2 */ { kind: 'assert', file, line: 84, column: 59, text: 'device == "board" or boardFailed' },
+  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 94, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 96, column: 59, text: 'device == "board" or boardFailed' },
 ]
 
 const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
@@ -408,12 +474,12 @@ const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
   draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:77 */
+/** spec/cluster/models/fencer.mu:89 */
 export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'cluster/models/fencer',
-  hash: 'dab07f19c149d19126c002ad580f5e4832a3a91378f6dfa171fadf455c215a2b',
+  hash: 'ba3d24ab9f7b74d4474861794a7de6bbe01754952aba2f9c8d5d4521d55e5e63',
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,
@@ -465,7 +531,7 @@ function reactOfSupplies(name: string): Reaction<SuppliesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:112 */
+/** spec/cluster/models/fencer.mu:124 */
 function onSwitchSupply(x: SuppliesWork, { device, action }: SwitchSupply, peer: NodeId): void {
   const { self, state } = x
   state.unpowered = x.wrote(
@@ -489,8 +555,8 @@ const settingsOfSupplies: Settings<SuppliesConfig> = {
 }
 
 const sitesOfSupplies: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 113, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
-  /* 1 */ { kind: 'if', file, line: 114, column: 8, text: 'unpowered == { "left", "right" }' },
+  /* 0 */ { kind: 'assign', file, line: 125, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
+  /* 1 */ { kind: 'if', file, line: 126, column: 8, text: 'unpowered == { "left", "right" }' },
 ]
 
 const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
@@ -502,7 +568,7 @@ const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
   draft: (before, write) => produce<SuppliesState, Open<SuppliesState>>(before, write),
 }
 
-/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:108) */
+/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:120) */
 export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   hears: never,
   emits: PoweredOff | PoweredOn,
@@ -511,7 +577,7 @@ export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   kind: 'machine',
   name: 'Supplies',
   module: 'cluster/models/fencer',
-  hash: 'd1a77a63b875ef4facb2a11acf2fac499e99bdb51ab675fe137986551db6f9d1',
+  hash: '56acfdf93928b138ef1686da2241803d10309637bf5fbd3d87f8325fbf822589',
   config: settingsOfSupplies.fields,
   phases: [],
   state: rulesOfSupplies.state,
@@ -564,7 +630,7 @@ function reactOfSupplyClient(name: string): Reaction<SupplyClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:128 */
+/** spec/cluster/models/fencer.mu:140 */
 function onTakeTurn(x: SupplyClientWork): void {
   const request = Request$({
     name: 'c',
@@ -577,12 +643,12 @@ function onTakeTurn(x: SupplyClientWork): void {
   x.emit(FencingWanted$({ kind: 'FencingWanted', node: 3, request }))
 }
 
-/** spec/cluster/models/fencer.mu:132 */
+/** spec/cluster/models/fencer.mu:144 */
 function onMerge(x: SupplyClientWork): void {
   x.emit(Regular$({ kind: 'Regular', ring: Ring$({ rep: 1, seq: 1 }), members: setOf<NodeId>([1, 2, 3]) }))
 }
 
-/** spec/cluster/models/fencer.mu:133 */
+/** spec/cluster/models/fencer.mu:145 */
 function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   const level = Level$({ index: 1, selector: 'c', byName: true, devices: List.of<string>('left', 'right') })
   x.emit(Surveyed$({
@@ -595,12 +661,12 @@ function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:140 */
+/** spec/cluster/models/fencer.mu:152 */
 function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): void {
   x.send(SwitchSupply$({ kind: 'SwitchSupply', device, action }), 3)
 }
 
-/** spec/cluster/models/fencer.mu:141 */
+/** spec/cluster/models/fencer.mu:153 */
 function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
   x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true }))
 }
@@ -620,7 +686,7 @@ const rulesOfSupplyClient: Rules<SupplyClientConfig, SupplyClientState> = {
   draft: (before, write) => produce<SupplyClientState, Open<SupplyClientState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:127 */
+/** spec/cluster/models/fencer.mu:139 */
 export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   hears: TakeTurn | Merge | Survey | Shoot,
   emits: FencingWanted | Regular | Surveyed | Shot,
@@ -629,7 +695,7 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   kind: 'machine',
   name: 'SupplyClient',
   module: 'cluster/models/fencer',
-  hash: '57694e90557f4ba101b6cf31776bb1e771e0e319c99850609dab50732c9f3961',
+  hash: 'f71a065622c0d12c1bc8dead9dacc422377ae9d1c64b447732cbfb9148d8f8e7',
   config: settingsOfSupplyClient.fields,
   phases: [],
   state: rulesOfSupplyClient.state,

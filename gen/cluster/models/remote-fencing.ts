@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '47fa8e81b9e156216ec1cef2853197576cbdf7a62c87bb60a4e4645e46023aa6',
+  hash: '340fc7f9b9e25c42231d807df574eb14f440fa6184808c361ff19fbcbd5206ca',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -38,6 +38,14 @@ export type Seen = Rec & {
   readonly heard: List<NodeId>
 }
 
+/** spec/cluster/models/ring-refinement.mu:18 */
+export type Observed = Rec & {
+  readonly latest: Seen
+  readonly syncing: boolean
+  readonly carried: boolean
+  readonly repeated: boolean
+}
+
 export const UtterShape: RecordShape = { kind: 'record', name: 'Utter', tag: true, fields: [] }
 
 export const SeenShape: RecordShape = {
@@ -51,10 +59,23 @@ export const SeenShape: RecordShape = {
   ],
 }
 
+export const ObservedShape: RecordShape = {
+  kind: 'record',
+  name: 'Observed',
+  tag: false,
+  fields: [
+    { name: 'latest', shape: SeenShape },
+    { name: 'syncing', shape: { kind: 'bool' } },
+    { name: 'carried', shape: { kind: 'bool' } },
+    { name: 'repeated', shape: { kind: 'bool' } },
+  ],
+}
+
 const Ring$ = maker<Ring>('rep', 'seq')
 const Seen$ = maker<Seen>('members', 'quorate', 'heard')
 const GoesOn$ = maker<CibWord>('kind', 'ring')
 const Announce$ = maker<Announce>('kind', 'word')
+const Observed$ = maker<Observed>('latest', 'syncing', 'carried', 'repeated')
 
 export interface OnlookerConfig {}
 
@@ -68,6 +89,10 @@ export interface OnlookerState {
   readonly uttered: boolean
   /** A message was delivered on a later ring than the one on which it was sent. */
   readonly carried: boolean
+  /**
+   * The same, as of the last synchronisation. Totem may install a ring and deliver such a message in one step, and `Room` takes two.
+   */
+  readonly carriedBeforeSync: boolean
   /** The latest ring has the members of the one before. */
   readonly repeated: boolean
   readonly armed: SortedSet<Named>
@@ -86,6 +111,7 @@ function fresh({ self }: OnlookerGiven): OnlookerState {
     syncing: false,
     uttered: false,
     carried: false,
+    carriedBeforeSync: false,
     repeated: false,
     armed: emptySet(),
   }
@@ -100,6 +126,7 @@ function copy(state: OnlookerState): Open<OnlookerState> {
     syncing: state.syncing,
     uttered: state.uttered,
     carried: state.carried,
+    carriedBeforeSync: state.carriedBeforeSync,
     repeated: state.repeated,
     armed: state.armed,
   }
@@ -117,7 +144,7 @@ function react(name: string): Reaction<OnlookerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ring-refinement.mu:33 */
+/** spec/cluster/models/ring-refinement.mu:39 */
 function onUtter(x: OnlookerWork): void {
   const { state } = x
   // each node sends one message, on a synchronised ring of both
@@ -126,7 +153,7 @@ function onUtter(x: OnlookerWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:39 */
+/** spec/cluster/models/ring-refinement.mu:45 */
 function onRegular(x: OnlookerWork, { members }: Regular): void {
   const { state } = x
   state.syncing = x.wrote(5, true)
@@ -134,13 +161,13 @@ function onRegular(x: OnlookerWork, { members }: Regular): void {
   state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:44 */
+/** spec/cluster/models/ring-refinement.mu:50 */
 function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
   const { state } = x
   see(x, alter(state.latest, { quorate }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:45 */
+/** spec/cluster/models/ring-refinement.mu:51 */
 function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
@@ -150,21 +177,32 @@ function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): vo
   }
 }
 
-/** spec/cluster/models/ring-refinement.mu:52 */
+/** spec/cluster/models/ring-refinement.mu:58 */
 function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   state.ring = x.wrote(10, done2)
   state.syncing = x.wrote(11, false)
+  state.carriedBeforeSync = x.wrote(12, state.carried)
   see(x, state.latest)
 }
 
-/** spec/cluster/models/ring-refinement.mu:57 */
+/** spec/cluster/models/ring-refinement.mu:64 */
 function see(x: OnlookerWork, now: Seen): void {
   const { state } = x
   state.latest = x.wrote(0, now)
   if (x.asked(1, !state.syncing)) {
     state.synced = x.wrote(2, now)
   }
+}
+
+/** Everything that the controller can observe of the ring. (spec/cluster/models/ring-refinement.mu:38) */
+function observed({ state }: OnlookerReading): Observed {
+  return Observed$({
+    latest: state.latest,
+    syncing: state.syncing,
+    carried: state.carriedBeforeSync,
+    repeated: state.repeated,
+  })
 }
 
 const settings: Settings<OnlookerConfig> = {
@@ -174,18 +212,19 @@ const settings: Settings<OnlookerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'latest := now', field: 'latest' },
-  /* 1 */ { kind: 'if', file, line: 59, column: 8, text: 'not syncing' },
-  /* 2 */ { kind: 'assign', file, line: 59, column: 22, text: 'synced := now', field: 'synced' },
-  /* 3 */ { kind: 'when', file, line: 34, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
-  /* 4 */ { kind: 'assign', file, line: 36, column: 5, text: 'uttered := true', field: 'uttered' },
-  /* 5 */ { kind: 'assign', file, line: 40, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 6 */ { kind: 'assign', file, line: 41, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
-  /* 7 */ { kind: 'assign', file, line: 42, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
-  /* 8 */ { kind: 'if', file, line: 46, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
-  /* 9 */ { kind: 'assign', file, line: 49, column: 7, text: 'carried := true', field: 'carried' },
-  /* 10 */ { kind: 'assign', file, line: 53, column: 5, text: 'ring := done', field: 'ring' },
-  /* 11 */ { kind: 'assign', file, line: 54, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 0 */ { kind: 'assign', file, line: 65, column: 5, text: 'latest := now', field: 'latest' },
+  /* 1 */ { kind: 'if', file, line: 66, column: 8, text: 'not syncing' },
+  /* 2 */ { kind: 'assign', file, line: 66, column: 22, text: 'synced := now', field: 'synced' },
+  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
+  /* 4 */ { kind: 'assign', file, line: 42, column: 5, text: 'uttered := true', field: 'uttered' },
+  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 6 */ { kind: 'assign', file, line: 47, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
+  /* 7 */ { kind: 'assign', file, line: 48, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
+  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
+  /* 9 */ { kind: 'assign', file, line: 55, column: 7, text: 'carried := true', field: 'carried' },
+  /* 10 */ { kind: 'assign', file, line: 59, column: 5, text: 'ring := done', field: 'ring' },
+  /* 11 */ { kind: 'assign', file, line: 60, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 12 */ { kind: 'assign', file, line: 61, column: 5, text: 'carriedBeforeSync := carried', field: 'carriedBeforeSync' },
 ]
 
 const rules: Rules<OnlookerConfig, OnlookerState> = {
@@ -196,6 +235,7 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
     { name: 'syncing', shape: { kind: 'bool' }, durable: false },
     { name: 'uttered', shape: { kind: 'bool' }, durable: false },
     { name: 'carried', shape: { kind: 'bool' }, durable: false },
+    { name: 'carriedBeforeSync', shape: { kind: 'bool' }, durable: false },
     { name: 'repeated', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -205,7 +245,7 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
 
 /**
  * Stands in for the controller, above the abstract or the real ring.
- * (spec/cluster/models/ring-refinement.mu:19)
+ * (spec/cluster/models/ring-refinement.mu:21)
  */
 export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
@@ -215,7 +255,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'ec9597978ca854729a58d3b2011d183f9e24943a64ab05720a3de9d80b721b4b',
+  hash: 'aa16cb10e157b28643e98108507a808ddb6f71a2406c01820da2f5dde429182b',
   config: settings.fields,
   phases: [],
   state: rules.state,

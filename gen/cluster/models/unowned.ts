@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'e2d65141519c2e2b2fd3e79de9874cfe644002d7f332ed1efa50205fe4f57efb',
+  hash: 'd4c78e42aa22e2666c91ddab56a31047bc242d8e91f808a16857a805548faff1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, among, append, emptySet, first, has, size, union, without } from '../../../src/core/ops.ts'
+import { alter, among, append, emptyMap, emptySet, first, has, size, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -62,6 +62,7 @@ import {
   QuorumsIntersectShape,
   type Role,
 } from '../../cluster/properties.ts'
+import { type Enquire, EnquireShape } from '../../cluster/remote-messages.ts'
 import {
   type CibLoaded,
   CibLoadedShape,
@@ -70,6 +71,7 @@ import {
   type Stored,
   StoredShape,
 } from '../../cluster/replication.ts'
+import type { Revision } from '../../cluster/revisions.ts'
 import { emptyContext, merged, textValue } from '../../policy/values.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -84,26 +86,26 @@ const { int, itemAt } = partialOps(file)
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
  * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
- * the operation in flight fails now. (spec/cluster/models/world.mu:24)
+ * the operation in flight fails now. (spec/cluster/models/world.mu:25)
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:25 */
+/** spec/cluster/models/world.mu:26 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:26 */
+/** spec/cluster/models/world.mu:27 */
 export type Recover = Rec & { readonly kind: 'Recover' }
 
-/** spec/cluster/models/world.mu:27 */
+/** spec/cluster/models/world.mu:28 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:28 */
+/** spec/cluster/models/world.mu:29 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off.
- * (spec/cluster/models/world.mu:32)
+ * (spec/cluster/models/world.mu:33)
  */
 export type Wish =
   | 'Replace'
@@ -121,10 +123,10 @@ export type Wish =
   | 'Lease'
   | 'Revoke'
 
-/** spec/cluster/models/world.mu:47 */
+/** spec/cluster/models/world.mu:48 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:250) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:256) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -225,7 +227,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:245) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:251) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -276,20 +278,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:55 */
+/** spec/cluster/models/world.mu:56 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/cluster/models/world.mu:56 */
+/** spec/cluster/models/world.mu:57 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/cluster/models/world.mu:60 */
+/** spec/cluster/models/world.mu:61 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -304,9 +306,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 61, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 62, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -319,7 +321,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:50) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:51) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -328,7 +330,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '8bd91decb34c3e9d5a0daba193fe15823747690edf061d86de1695ffe3a2725c',
+  hash: 'ffe8b645cac755f754f96ccc513621de7656e4aaffb2389f5f26c3875c30663c',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -431,6 +433,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
+    .with('Enquire', () => (x, { body }) => onEnquire(x, body as Enquire))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('takes', () => x => onTakes(x))
     .with('Break', () => x => onBreak(x))
@@ -440,7 +443,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:121 */
+/** spec/cluster/models/world.mu:122 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(12, boots !== state.boot)) return x.refuse(12) // only the daemon has restarted
@@ -455,7 +458,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/cluster/models/world.mu:133 */
+/** spec/cluster/models/world.mu:134 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(20, state.active)) {
@@ -463,13 +466,13 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:136 */
+/** spec/cluster/models/world.mu:137 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(21, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:137 */
+/** spec/cluster/models/world.mu:138 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(22, job.name === 'address')) {
@@ -501,19 +504,26 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:180 */
+/** spec/cluster/models/world.mu:181 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(32, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:181 */
+/** spec/cluster/models/world.mu:182 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(33, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:184 */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:184) */
+function onEnquire(x: TrialsWork, { defined }: Enquire): void {
+  const { state } = x
+  state.configured = x.wrote(34, size(defined) === 0 ? '' : 'a')
+  state.planned = x.wrote(35, state.configured)
+}
+
+/** spec/cluster/models/world.mu:190 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -523,46 +533,46 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:190 */
+/** spec/cluster/models/world.mu:196 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:191 */
+/** spec/cluster/models/world.mu:197 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(34, state.doing !== null)) return x.refuse(34) // it does nothing
-  state.fails = x.wrote(35, true)
+  if (!x.asked(36, state.doing !== null)) return x.refuse(36) // it does nothing
+  state.fails = x.wrote(37, true)
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:227 */
+/** spec/cluster/models/world.mu:233 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(36, true)
+  state.fails = x.wrote(38, true)
 }
 
-/** spec/cluster/models/world.mu:228 */
+/** spec/cluster/models/world.mu:234 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(37, state.active)) return x.refuse(37) // it does not run
+  if (!x.asked(39, state.active)) return x.refuse(39) // it does not run
   act(x, 'stop')
-  state.died = x.wrote(38, true)
-  state.unconfirmed = x.wrote(39, 0)
+  state.died = x.wrote(40, true)
+  state.unconfirmed = x.wrote(41, 0)
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:235 */
+/** spec/cluster/models/world.mu:241 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
-  if (!x.asked(40, state.died)) return x.refuse(40) // it has not died, or the cluster has recovered it
-  state.died = x.wrote(41, false)
-  state.active = x.wrote(42, true)
-  state.unconfirmed = x.wrote(43, 2)
+  if (!x.asked(42, state.died)) return x.refuse(42) // it has not died, or the cluster has recovered it
+  state.died = x.wrote(43, false)
+  state.active = x.wrote(44, true)
+  state.unconfirmed = x.wrote(45, 2)
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:162 */
+/** spec/cluster/models/world.mu:163 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
@@ -582,7 +592,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:174) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:175) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -596,7 +606,7 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:196 */
+/** spec/cluster/models/world.mu:202 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -612,7 +622,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(7, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '208:22'))
+      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '214:22'))
       if (x.asked(9, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -623,7 +633,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:215 */
+/** spec/cluster/models/world.mu:221 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -642,7 +652,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:183) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:189) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -666,50 +676,52 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task in { "start", "stop" }' },
-  /* 1 */ { kind: 'assign', file, line: 164, column: 7, text: 'address := job.task == "start"', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 175, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 197, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 198, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'if', file, line: 201, column: 8, text: 'failing' },
-  /* 6 */ { kind: 'assign', file, line: 202, column: 7, text: 'fails := false', field: 'fails' },
-  /* 7 */ { kind: 'if', file, line: 207, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 8 */ { kind: 'assign', file, line: 208, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 9 */ { kind: 'if', file, line: 209, column: 10, text: 'unconfirmed == 0' },
-  /* 10 */ { kind: 'assign', file, line: 223, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 224, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 12 */ { kind: 'when', file, line: 122, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 13 */ { kind: 'assign', file, line: 123, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 14 */ { kind: 'assign', file, line: 124, column: 5, text: 'active := false', field: 'active' },
-  /* 15 */ { kind: 'assign', file, line: 125, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 16 */ { kind: 'assign', file, line: 126, column: 5, text: 'address := false', field: 'address' },
-  /* 17 */ { kind: 'assign', file, line: 127, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 18 */ { kind: 'assign', file, line: 128, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 19 */ { kind: 'when', file, line: 129, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 20 */ { kind: 'if', file, line: 134, column: 8, text: 'active' },
-  /* 21 */ { kind: 'assign', file, line: 136, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 22 */ { kind: 'if', file, line: 138, column: 8, text: 'job.name == "address"' },
-  /* 23 */ { kind: 'if', file, line: 142, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 24 */ { kind: 'when', file, line: 145, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 25 */ { kind: 'if', file, line: 148, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 26 */ { kind: 'assign', file, line: 154, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 27 */ { kind: 'if', file, line: 155, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 28 */ { kind: 'assign', file, line: 155, column: 50, text: 'definition := planned', field: 'definition' },
-  /* 29 */ { kind: 'if', file, line: 156, column: 8, text: 'job.task != "monitor"' },
-  /* 30 */ { kind: 'assign', file, line: 157, column: 7, text: 'died := false', field: 'died' },
-  /* 31 */ { kind: 'assign', file, line: 158, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 32 */ { kind: 'assign', file, line: 180, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 33 */ { kind: 'assign', file, line: 181, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 34 */ { kind: 'when', file, line: 192, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 35 */ { kind: 'assign', file, line: 193, column: 5, text: 'fails := true', field: 'fails' },
-  /* 36 */ { kind: 'assign', file, line: 227, column: 13, text: 'fails := true', field: 'fails' },
-  /* 37 */ { kind: 'when', file, line: 229, column: 10, text: 'active', reason: 'it does not run' },
-  /* 38 */ { kind: 'assign', file, line: 231, column: 5, text: 'died := true', field: 'died' },
-  /* 39 */ { kind: 'assign', file, line: 232, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 40 */ { kind: 'when', file, line: 236, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 41 */ { kind: 'assign', file, line: 237, column: 5, text: 'died := false', field: 'died' },
-  /* 42 */ { kind: 'assign', file, line: 238, column: 5, text: 'active := true', field: 'active' },
-  /* 43 */ { kind: 'assign', file, line: 239, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 164, column: 8, text: 'job.task in { "start", "stop" }' },
+  /* 1 */ { kind: 'assign', file, line: 165, column: 7, text: 'address := job.task == "start"', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 176, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 203, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 204, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'if', file, line: 207, column: 8, text: 'failing' },
+  /* 6 */ { kind: 'assign', file, line: 208, column: 7, text: 'fails := false', field: 'fails' },
+  /* 7 */ { kind: 'if', file, line: 213, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 8 */ { kind: 'assign', file, line: 214, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 9 */ { kind: 'if', file, line: 215, column: 10, text: 'unconfirmed == 0' },
+  /* 10 */ { kind: 'assign', file, line: 229, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 230, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 12 */ { kind: 'when', file, line: 123, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 13 */ { kind: 'assign', file, line: 124, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 14 */ { kind: 'assign', file, line: 125, column: 5, text: 'active := false', field: 'active' },
+  /* 15 */ { kind: 'assign', file, line: 126, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 16 */ { kind: 'assign', file, line: 127, column: 5, text: 'address := false', field: 'address' },
+  /* 17 */ { kind: 'assign', file, line: 128, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 18 */ { kind: 'assign', file, line: 129, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 19 */ { kind: 'when', file, line: 130, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 20 */ { kind: 'if', file, line: 135, column: 8, text: 'active' },
+  /* 21 */ { kind: 'assign', file, line: 137, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 22 */ { kind: 'if', file, line: 139, column: 8, text: 'job.name == "address"' },
+  /* 23 */ { kind: 'if', file, line: 143, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 24 */ { kind: 'when', file, line: 146, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 25 */ { kind: 'if', file, line: 149, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 26 */ { kind: 'assign', file, line: 155, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 27 */ { kind: 'if', file, line: 156, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 28 */ { kind: 'assign', file, line: 156, column: 50, text: 'definition := planned', field: 'definition' },
+  /* 29 */ { kind: 'if', file, line: 157, column: 8, text: 'job.task != "monitor"' },
+  /* 30 */ { kind: 'assign', file, line: 158, column: 7, text: 'died := false', field: 'died' },
+  /* 31 */ { kind: 'assign', file, line: 159, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 32 */ { kind: 'assign', file, line: 181, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 33 */ { kind: 'assign', file, line: 182, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 34 */ { kind: 'assign', file, line: 185, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 35 */ { kind: 'assign', file, line: 186, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 36 */ { kind: 'when', file, line: 198, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 37 */ { kind: 'assign', file, line: 199, column: 5, text: 'fails := true', field: 'fails' },
+  /* 38 */ { kind: 'assign', file, line: 233, column: 13, text: 'fails := true', field: 'fails' },
+  /* 39 */ { kind: 'when', file, line: 235, column: 10, text: 'active', reason: 'it does not run' },
+  /* 40 */ { kind: 'assign', file, line: 237, column: 5, text: 'died := true', field: 'died' },
+  /* 41 */ { kind: 'assign', file, line: 238, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 42 */ { kind: 'when', file, line: 242, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 43 */ { kind: 'assign', file, line: 243, column: 5, text: 'died := false', field: 'died' },
+  /* 44 */ { kind: 'assign', file, line: 244, column: 5, text: 'active := true', field: 'active' },
+  /* 45 */ { kind: 'assign', file, line: 245, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -734,22 +746,22 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:85)
+ * resource never ends. (spec/cluster/models/world.mu:86)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
   emits: ConditionChanged | Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
-  messages: never,
+  messages: Enquire,
 }> = {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '1057ff85f6365f578a50894b3830fbdc8b588c2eb6944f269ef183c3ead43a22',
+  hash: '15888c0c0aeac38a004a2b06a3f44fbbb2989c84723fc2ce6291978f5ec2933b',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [] }],
-  receives: [],
+  receives: [EnquireShape],
   hears: [
     BootedShape,
     PlannedShape,
@@ -821,7 +833,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:263 */
+/** spec/cluster/models/world.mu:269 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -899,18 +911,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:291 */
+/** spec/cluster/models/world.mu:297 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '292:66'), '292:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '298:66'), '298:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:288 */
+/** spec/cluster/models/world.mu:294 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -920,9 +932,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:287) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:293) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '287:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '293:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -936,9 +948,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 264, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 292, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 292, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 270, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 298, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 298, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -953,13 +965,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:253)
+ * (spec/cluster/models/world.mu:259)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: 'b7cc703fa05d380573daabf8f298eef00c7c10071d3f228a325051088185dbea',
+  hash: '7bb2c53ce70eac3a7648531f00b3af1ac5376810ba255bc3299ff983d8ae614e',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1013,7 +1025,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:303 */
+/** spec/cluster/models/world.mu:309 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1022,13 +1034,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:306 */
+/** spec/cluster/models/world.mu:312 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:307 */
+/** spec/cluster/models/world.mu:313 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1040,9 +1052,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 304, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 306, column: 49, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 307, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 310, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 312, column: 49, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 313, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1054,12 +1066,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:299 */
+/** spec/cluster/models/world.mu:305 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '8b005c5fc856f43b322313f3fe12dcab4320247c22266d7431f244ac690baa3e',
+  hash: 'a9a9aa9affd7870f0ac943f96490d9de443279e1511e85ebf8580c79d6dd12a6',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

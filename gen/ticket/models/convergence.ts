@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'd069bace543b63f82513ee04c04f7e2d0b823b297fc9f3acb9a6b9ab77e297b1',
+  hash: '2a6411f021c0474bb50a75a7ca807afe3831ec2fea1b20a8605915cf105427bd',
   config: settings.fields,
   phases: [],
   state: rules.state,

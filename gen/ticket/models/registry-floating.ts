@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '2752b1149c7efe7529e1f5136fd456ff0c6000582a1e0bfc90f5c852499238d8',
+  hash: 'cff68e4da0b1c1e9aa966b671041ccc4bd3ab2cbe086c83ce31c54f01352df1b',
   config: settings.fields,
   phases: [],
   state: rules.state,

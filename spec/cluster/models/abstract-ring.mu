@@ -1,8 +1,11 @@
 /// The abstract ring of the controller's models. One additional node, `Room`, provides membership and total order as extended virtual
 /// synchrony does, and holds the power switches. `RoomPort` connects each member to it, and simulates the fence devices.
-/// `cluster/models/ring-refinement` compares it with Totem.
+/// `cluster/models/ring-refinement` checks that EVS and votequorum refine it.
+///
+/// A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
+/// every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered in between.
 
-use totem/types: Ring, SyncDone, Regular
+use totem/types: Ring, SyncDone, Regular, Transitional
 use votequorum/messages: QuorumChanged
 use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/disruptions: ContactLost
@@ -13,9 +16,12 @@ use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentRes
 
 type OrderedMessage as "Said" = { msg as "word": ControllerMessage, from: Node }
 
-message Carry(ring: Ring, msg as "word": ControllerMessage)
-message Ordered(words: list<OrderedMessage>)
+message Carry(msg as "word": ControllerMessage)
+/// With `transitional`, the messages are delivered in the transitional configuration.
+message Ordered(words: list<OrderedMessage>, transitional: bool = false)
 message Formed(ring: Ring, members: set<Node>)
+message Ready(ring: Ring)
+message Synced(members: set<Node>)
 message Here
 /// `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
 message Welcome(boots: int)
@@ -28,10 +34,14 @@ signal Booted(boots: int)
 /// The daemon of this node ends.
 signal DaemonExited as "Dark"
 
-/// Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Mend`: the
-/// network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
+/// Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
+/// the others do receive that message, in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
+/// `BootAlone`: the next daemon to start forms a ring of its own. `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
 signal Part(alone: Node)
 signal Tear(alone: Node)
+signal Straddle(alone: Node)
+signal LoseToken(node: Node)
+signal BootAlone
 signal Mend
 signal Unplug(node: Node)
 signal KillAll
@@ -62,7 +72,11 @@ machine Room {
     dying: set<Node> = {}
     /// The machines in `config.outside` whose daemon runs.
     present: set<Node> = {}
+    /// The members that have not sent `Ready` for their ring.
+    unready: set<Node> = {}
     torn: set<Node> = {}
+    straddled: bool = false
+    bootsAlone: bool = false
     /// Machines that are losing their power, and the fencers that wait for it.
     switched: map<Node, set<Node>> = {}
     off: set<Node> = {}
@@ -79,6 +93,10 @@ machine Room {
     send Welcome(boots: get(boots, peer) ?? 0) to peer
     if peer in config.outside {
       present := present + { peer }
+    } else if bootsAlone {
+      bootsAlone := false
+      emit ContactLost(machines: keys(rings) + { peer })
+      form({ peer })
     } else {
       form(keys(rings) + { peer })
     }
@@ -91,6 +109,14 @@ machine Room {
   }
   on Part(alone) { part(alone) }
   on Tear(alone) { torn := { alone } }
+  on Straddle(alone) {
+    torn := { alone }
+    straddled := true
+  }
+  on LoseToken(node) {
+    if node in keys(rings) { form(peersOf(node)) }
+  }
+  on BootAlone { bootsAlone := true }
   on Mend {
     when exists a, b in keys(rings): rings[a] != rings[b] else "the network is not partitioned"
     form(keys(rings))
@@ -102,6 +128,7 @@ machine Room {
     dying := keys(rings)
     rings := {}
     rounds := {}
+    unready := {}
   }
   on Switch(node) from peer { switch(node, { peer }) }
   on Unplug(node) {
@@ -131,13 +158,14 @@ machine Room {
   routine part(alone: Node) {
     when alone in keys(rings) and size(peersOf(alone)) > 1 else "the node shares a ring with no other node"
     emit ContactLost(machines: peersOf(alone))
-    without(alone)
+    form(peersOf(alone) - { alone })
     form({ alone })
   }
   routine without(node: Node) {
     let others = peersOf(node) - { node }
     rings := rings - { node }
     rounds := rounds - { node }
+    unready := unready - { node }
     if others != {} { form(others) }
   }
   routine form(view: set<Node>) {
@@ -145,11 +173,22 @@ machine Room {
     let ring = Ring(rep: min(view), seq: highest)
     send Formed(ring, members: view) to view
     rings := rings + { n: ring for n in view }
+    unready := unready + view
+    var words: list<OrderedMessage> = []
+    for n, queue in rounds & view {
+      words := words + [OrderedMessage(msg: msg, from: n) for msg in queue]
+    }
+    if words != [] { send Ordered(words) to view }
     rounds := rounds - view
   }
+  on Ready(ring) from peer {
+    when get(rings, peer) == Some(ring) else "the next ring has interrupted the synchronisation"
+    unready := unready - { peer }
+    if not unready meets peersOf(peer) { send Synced(members: peersOf(peer)) to peersOf(peer) }
+  }
 
-  on Carry(ring, msg) from peer {
-    when get(rings, peer) == Some(ring) else "too late: the next ring synchronises again"
+  on Carry(msg) from peer {
+    when peer in keys(rings) else "its daemon is being killed"
     let view = peersOf(peer)
     rounds[peer] := append(get(rounds, peer) ?? [], msg)
     var words: list<OrderedMessage> = []
@@ -160,15 +199,17 @@ machine Room {
     }
     when words != [] else "the round is not complete"
     if peer in torn {
-      torn := {}
       send Ordered(words) to peer
+      if straddled { send Ordered(words, transitional: true) to view - { peer } }
+      torn := {}
+      straddled := false
       part(peer)
     } else {
       send Ordered(words) to view
     }
   }
   fn due(view: set<Node>): set<Node> {
-    let free = { n for n, queue in rounds & view where not isRound(queue[0]) }
+    let free = { n for n, queue in rounds & view where n in unready or not isRound(queue[0]) }
     return if free == {} and view subset keys(rounds) then view else free
   }
 }
@@ -201,18 +242,24 @@ machine RoomPort {
     welcomed := true
     emit Booted(boots)
   }
-  on Announce(msg) { send Carry(ring: current, msg: msg) to config.room }
-  on Ordered(words) {
+  on Announce(msg) { send Carry(msg) to config.room }
+  on Ordered(words, transitional) {
     when welcomed else "the input is for an earlier incarnation"
+    if transitional { emit Transitional(ring: current, members: { self }) }
     for said in words { emit Announced(msg: said.msg, from: said.from) }
   }
   on Formed(ring, members) {
     when welcomed else "the input is for an earlier incarnation"
+    emit Transitional(ring: current, members: { self })
     current := ring
     emit Regular(ring, members: members)
+    send Ready(ring) to config.room
+    if ring.seq == 1 { emit QuorumsIntersect(always: config.quorum > 1) }
+  }
+  on Synced(members) {
+    when welcomed else "the input is for an earlier incarnation"
     let votes = size(members)
     complete := complete or votes >= config.all
-    if ring.seq == 1 { emit QuorumsIntersect(always: config.quorum > 1) }
     emit QuorumChanged(
       quorate: complete and votes >= config.quorum,
       members: members,
@@ -220,7 +267,7 @@ machine RoomPort {
       quorum: config.quorum,
       expected: 2 * config.quorum - 1
     )
-    emit SyncDone(ring)
+    emit SyncDone(ring: current)
   }
 
   on QueryTopology(node) { emit TopologyResult(node, topology: config.topology) }

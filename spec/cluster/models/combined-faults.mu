@@ -7,8 +7,8 @@ use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovere
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, frozen, inMaintenance, withDisabled, withOption
 use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequest, web, primary
-use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Unplug, Kill, KillAll, twoSupplies,
-  outdatedList
+use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Straddle, LoseToken, BootAlone, Mend, Unplug,
+  Kill, KillAll, twoSupplies, outdatedList
 
 model ClusterGuarantees {
   nodes members: 3 of Controlled {
@@ -64,6 +64,62 @@ model PairFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   expect holds, distinct 53_982
+}
+
+/// A pair undergoes any three of these, or of the faults of the ring itself.
+model PairThreeFaults of PairFaults {
+  world {
+    operator LoseToken(node in { 1 }) at room <= 1
+    faults <= 3
+  }
+  expect holds
+}
+
+/// Three nodes undergo any two faults and commands.
+model ClusterFaults of ClusterGuarantees {
+  world {
+    gone after DaemonExited
+    restarts
+    operator Kill at { 1, 2 } <= 1
+    operator Part(alone in { 1 }) at room <= 1
+    operator LoseToken(node in { 2 }) at room <= 1
+    operator Fail at { 1 } <= 1
+    operator Command(wish in { Shutdown }) at { 1 } <= 1
+    faults <= 2
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  within rings: forall o in room: o.highest <= 6
+  expect holds
+}
+
+/// A lost token forms the ring again at any moment of a move, and a message may be delivered in the transitional configuration.
+model PairReforms of PairFaults {
+  world {
+    operator Kill at members <= 0
+    operator Unplug(node in { 1 }) at room <= 0
+    operator Part(alone in { 2 }) at room <= 0
+    operator Fail at { 1 } <= 0
+    operator LoseToken(node in { 1 }) at room <= 2
+    operator Straddle(alone in { 1, 2 }) at room <= 1
+    operator Command(wish in { Shutdown, Standby, Cleanup }) at { 1 } <= 1
+    faults <= 3
+  }
+  always eventually recovers: true
+  expect holds
+}
+
+/// A daemon that restarts forms a ring of its own before it finds its peer.
+model PairBootsAlone of PairFaults {
+  world {
+    operator Part(alone in { 2 }) at room <= 0
+    operator Fail at { 1 } <= 0
+    operator BootAlone at room <= 1
+    operator Mend at room <= 1
+    faults <= 3
+  }
+  always eventually recovers: true
+  within rings: forall o in room: o.highest <= 6
+  expect holds
 }
 
 /// Each node has one probe or start at a time, and two resources to probe.

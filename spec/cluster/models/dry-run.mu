@@ -6,16 +6,22 @@ use survival/reaction: executePlan, historyAt, maxTransitions, planOf, storeHist
 use survival/situation: ClusterState, withNodeFlag
 use cluster/disruptions: Predicted, RoleChange, changesRole
 use cluster/messages: Clock, Cluster, Planned, RequestAnswered
-use cluster/outcomes: NodeHistory
+use cluster/outcomes: NodeHistory, withOutdatedParameters
 use cluster/models/world: Command, OperatorRequest
 
 /// Makes a dry run of a request, and then the request itself.
 signal Preview(wish: OperatorRequest)
 
-fn needingRestart(own: NodeHistory): NodeHistory =
-  own with {
-    histories: [if h.name == "web" then h with { changedSinceStart: Some(Restarting) } else h for h in own.histories]
+/// The history after a change of parameters that the agent cannot reload.
+fn needingRestart(own: NodeHistory): NodeHistory {
+  let changed = withOutdatedParameters(own, { "web" })
+  return changed with {
+    histories: [
+      if h.changedSinceStart == None then h else h with { changedSinceStart: Some(Restarting) }
+      for h in changed.histories
+    ]
   }
+}
 
 /// The state in which a request on the first node leaves the cluster, before the cluster reacts.
 fn afterRequest(inout state: ClusterState, wish: OperatorRequest) {

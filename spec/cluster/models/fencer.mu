@@ -6,7 +6,7 @@ use cluster/properties: FencedIsOff, PoweredOff, PoweredOn
 use cluster/fence-levels: Level, Topology
 use cluster/models/abstract-ring: working
 use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, QueryTopology, TopologyResult,
-  CallFenceAgent, FenceAgentResult
+  CallFenceAgent, FenceAgentResult, RebootBegan, RebootSettled, SwitchedOffLate, TargetRuns
 
 /// Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
 signal Flap
@@ -15,8 +15,11 @@ signal Refuse
 machine Switches {
   state {
     away: bool = false
-    /// The target has lost its power since it was last on the ring.
+    /// The target has lost its power since it could last start a resource.
     dead: bool = false
+    /// The controller starts nothing on a target that has restarted.
+    held: bool = false
+    returned: bool = false
     off: set<text> = {}
     /// The device that was called last. `worked` records whether that call succeeds.
     called: text = ""
@@ -25,13 +28,15 @@ machine Switches {
   }
   timer acts(action: text) = 1s
   timer answers = 1s
+  timer replies = 1s
 
   on start { install() }
   on Flap {
     // A member that loses its power leaves the ring, and is still off.
     let restarted = dead
     away := not away
-    dead := dead and away
+    dead := dead and (away or held)
+    returned := restarted and not away
     believed := false
     off := {}
     install()
@@ -69,6 +74,13 @@ machine Switches {
     arm answers
   }
   on answers { emit FenceAgentResult(device: called, node: 2, done: worked) }
+  on RebootBegan { held := true }
+  on RebootSettled {
+    held := false
+    if returned { dead := false }
+  }
+  on SwitchedOffLate { arm replies }
+  on replies { emit TargetRuns(node: 2) }
   on FencingOver(done) { believed := done }
 }
 

@@ -96,8 +96,21 @@ model RemoteLeaves of RemoteRules {
     operator ShutDownSatellite at satellite <= 1
   }
   always unfenced: not OnSatellite.shot
+  /// The stop ends before the shutdown is escalated.
+  within inTime: not 1.up or 1.RemoteExecutor.phase == Working or not 1.Trials.active
   sometimes left: not 1.up and exists m in members: m.Trials.active
   expect holds, distinct 224
+}
+
+/// The satellite's daemon is killed during its shutdown. A stop that is still pending leaves the resource active, so the node is fenced.
+model RemoteDiesLeaving of RemoteRules {
+  world {
+    gone after DaemonExited
+    operator ShutDownSatellite at satellite <= 1
+    operator Kill at satellite <= 1
+  }
+  sometimes fenced: OnSatellite.shot and exists m in members: m.Trials.active
+  expect holds
 }
 
 /// The satellite is fenced and boots, possibly before the device has answered.

@@ -8,12 +8,14 @@ use votequorum/votequorum: Votequorum
 use votequorum/messages: QuorumChanged
 use cluster/messages: Announce, Announced
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone
 
 signal SendOneMessage as "Utter"
 
 /// A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
 type Seen = { members: set<Node>, quorate: bool, heard: list<Node> }
+
+type Observed = { latest: Seen, syncing: bool, carried: bool, repeated: bool }
 
 /// Stands in for the controller, above the abstract or the real ring.
 machine Onlooker {
@@ -27,9 +29,13 @@ machine Onlooker {
     uttered: bool = false
     /// A message was delivered on a later ring than the one on which it was sent.
     carried: bool = false
+    /// The same, as of the last synchronisation. Totem may install a ring and deliver such a message in one step, and `Room` takes two.
+    carriedBeforeSync: bool = false
     /// The latest ring has the members of the one before.
     repeated: bool = false
   }
+  /// Everything that the controller can observe of the ring.
+  fn observed(): Observed = Observed(latest: latest, syncing: syncing, carried: carriedBeforeSync, repeated: repeated)
   on SendOneMessage {
     when not uttered and not syncing and size(synced.members) == 2
       else "each node sends one message, on a synchronised ring of both"
@@ -52,6 +58,7 @@ machine Onlooker {
   on SyncDone(ring: done) {
     ring := done
     syncing := false
+    carriedBeforeSync := carried
     see(latest)
   }
   routine see(now: Seen) {
@@ -76,6 +83,8 @@ model RoomBoots {
     operator Part(alone in { 1, 2 }) at room <= 1
     operator Tear(alone in { 1, 2 }) at room <= 1
     operator Mend at room <= 1
+    operator LoseToken(node in { 1, 2 }) at room <= 1
+    operator BootAlone at room <= 1
     crashes <= 1
   }
 }
@@ -158,30 +167,32 @@ model TotemMerges of TotemOfTwo {
   expect holds, distinct 113_981
 }
 
-// ---------------------------------------------------------------- behaviour that the abstract ring omits
+// ---------------------------------------------------------------- the details of a membership change
 
-/// Until a new ring is synchronised, a node has its members with the quorum of the old one. `Room` changes both at once.
+/// Until a new ring is synchronised, a node has its members with the quorum of the old one.
 model TotemSynchronises of TotemOfTwo {
   world { crashes <= 1 }
-  refines room: RoomOfTwo { 1.latest as 1.latest, 2.latest as 2.latest }
-  expect violated room in 11 steps
+  refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
+  expect holds
 }
-/// A message that still waits for the token is delivered on the next ring. `Room` drops it.
+/// A message that still waits for the token is delivered on the next ring.
 model TotemCarries of TotemCrashes {
-  refines room: RoomOfTwo { 1.carried as 1.carried, 2.carried as 2.carried }
-  expect violated room in 18 steps
+  sometimes carries: exists n in members: n.carried
+  refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
+  expect holds
 }
-/// A lost token brings a new ring of the same members. `Room` forms one only when they change.
+/// A lost token brings a new ring of the same members.
 model TotemRepeats of TotemCrashes {
-  refines room: RoomOfTwo { 1.repeated as 1.repeated, 2.repeated as 2.repeated }
-  expect violated room in 32 steps
+  sometimes repeats: exists n in members: n.repeated
+  refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
+  expect holds
 }
-/// Each node may start on a ring of its own. In `Room` a node that starts joins the others at once.
+/// Each node may start on a ring of its own.
 model TotemBoots of TotemOfTwo {
   nodes members { Evs { seqnoUnchanged: 0 } }
   begins formed: true
   within rings: forall n in members: n.highestRingSeq <= 5
   within hops: forall n in members: n.myHop <= 10
-  refines room: RoomBoots { 1.synced as 1.synced, 2.synced as 2.synced }
-  expect violated room in 41 steps
+  refines room: RoomBoots { 1.observed as 1.observed, 2.observed as 2.observed }
+  expect holds
 }

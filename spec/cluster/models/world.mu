@@ -14,6 +14,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
+use cluster/remote-messages: RequestState
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
 use cluster/models/cibs: cluster, redefined, unmanaged, withOption
 use cluster/models/abstract-ring: Booted, Kill, RoomPort
@@ -179,6 +180,11 @@ machine Trials {
   }
   on Synchronized(cluster) { configured := labelIn(cluster) }
   on Reconfigured(cluster) { configured := labelIn(cluster) }
+  /// A satellite has no CIB. Its models change the parameters at most once.
+  on RequestState(defined) {
+    configured := if defined == {} then "" else "a"
+    planned := configured
+  }
   /// Whether `web` runs with other parameters than the CIB has.
   fn outdated(): bool = definition != configured
   on CompareParameters(job) {
