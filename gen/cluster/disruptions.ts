@@ -55,7 +55,7 @@ import {
   PlannedShape,
 } from '../cluster/messages.ts'
 import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, runs, sorted } from '../cluster/outcomes.ts'
-import { isOnline, withNodeHistory } from '../cluster/peers.ts'
+import { activeIn, isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
@@ -117,8 +117,8 @@ export type Disruption =
   | Rec & { readonly kind: 'FencesMember'; readonly node: NodeId }
 
 /**
- * The verdict on a transition: its disruptions that the true state would not have caused, and the members that it rightly fences.
- * (spec/cluster/disruptions.mu:154)
+ * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
+ * (spec/cluster/disruptions.mu:162)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -128,23 +128,23 @@ export type Review = Rec & {
 
 /**
  * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:258)
+ * (spec/cluster/disruptions.mu:271)
  */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
 /**
  * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:262)
+ * (spec/cluster/disruptions.mu:275)
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
 /**
  * Something else than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/disruptions.mu:264)
+ * (spec/cluster/disruptions.mu:277)
  */
 export type Interfered = Rec & { readonly kind: 'Interfered' }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:266) */
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:279) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -247,7 +247,16 @@ const Outcome$ = maker<Outcome>(
   'target',
   'parameters',
 )
-const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', 'outcomes')
+const History$ = maker<History>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'outcomes',
+  'changedSinceStart',
+  'cleanedUp',
+)
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
@@ -338,24 +347,31 @@ export function entryFor(role: TrueRole): Outcome {
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
-  if (history2.outcomes.items.some(o => o.status === -1)) {
-    return history2
-  }
-  const failures = new List<Outcome>(history2.outcomes.items.filter(o2 => o2.latest))
+  const failures = new List<Outcome>(history2.outcomes.items.filter(o => o.latest))
   if (recordedRole(history2.outcomes) !== truth.role || size(failures) !== 0 && !truth.hasFailed) {
     history2 = alter(history2, {
       outcomes: append(truth.hasFailed ? failures : List.of<Outcome>(), entryFor(truth.role)),
     })
   }
   if (truth.definition === configured && truth.role !== 'Inactive') {
-    history2 = alter(history2, {
-      outcomes: new List<Outcome>(history2.outcomes.items.map(o3 => alter(o3, { parameters: 'Same' }))),
-    })
+    history2 = alter(history2, { changedSinceStart: null })
   }
   return history2
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:115) */
+/**
+ * The instances with an operation in flight, whose true state the cluster cannot know yet.
+ * (spec/cluster/disruptions.mu:112)
+ */
+export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
+  return setOf<Instance>(
+    nodeHistoryOf(node).histories.items.filter(h => h.outcomes.items.some(o => o.status === -1)).map(
+      h => Instance$({ name: h.name, number: h.number })
+    ),
+  )
+}
+
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:120) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -367,8 +383,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '124:19').name === r.name &&
-                    itemAt(own.histories, i, '124:55').number === instance.number
+                  i => itemAt(own.histories, i, '129:19').name === r.name &&
+                    itemAt(own.histories, i, '129:55').number === instance.number
                 ),
               ),
             )
@@ -379,6 +395,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
               provider: r.provider,
               type: r.type,
               outcomes: List.of<Outcome>(),
+              changedSinceStart: null,
+              cleanedUp: false,
             })
             const label = textValue(merged(r.meta, emptyContext), 'definition', '')
             if (at2 !== null) {
@@ -386,8 +404,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '137:30'), known, label),
-                  '137:22',
+                  correct(itemAt(own.histories, at2, '142:30'), known, label),
+                  '142:22',
                 ),
               })
             } else {
@@ -413,7 +431,15 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
   return node2
 }
 
-/** spec/cluster/disruptions.mu:156 */
+/**
+ * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
+ * (spec/cluster/disruptions.mu:159)
+ */
+export function isDown(node: NodeEntry): boolean {
+  return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
+}
+
+/** spec/cluster/disruptions.mu:164 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -429,8 +455,12 @@ export function reviewOf(
         nodes: replaceAt(
           cib.nodes,
           h,
-          correctNode(itemAt(cib.nodes, h, '161:59'), cluster.cib, valueAt(truth, n, '161:86')),
-          '161:47',
+          correctNode(
+            itemAt(cib.nodes, h, '171:19'),
+            cluster.cib,
+            dropKeys(valueAt(truth, n, '171:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '171:68'))),
+          ),
+          '171:7',
         ),
       })
     }
@@ -438,14 +468,19 @@ export function reviewOf(
       needless = without(planned, disruptionsIn(runScheduler(cib), cluster))
     }
   }
-  const fenced = only(
-    keysOf(cluster.hosts),
-    n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
+  const fenced = union(
+    only(
+      keysOf(cluster.hosts),
+      n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
+    ),
+    setOf<NodeId>(
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '179:52'))).map(([n3, h2]) => n3),
+    ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
 }
 
-/** spec/cluster/disruptions.mu:259 */
+/** spec/cluster/disruptions.mu:272 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -517,7 +552,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:184 */
+/** spec/cluster/disruptions.mu:197 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -537,20 +572,20 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:187 */
+/** spec/cluster/disruptions.mu:200 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:188 */
+/** spec/cluster/disruptions.mu:201 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(4, put(state.rings, node, ring.seq))
   state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:193) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:206) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -562,7 +597,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:202)
+ * (spec/cluster/disruptions.mu:215)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -595,10 +630,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '212:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '225:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:214 */
+/** spec/cluster/disruptions.mu:227 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
@@ -611,12 +646,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '220:57').needless, action))
+      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '233:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:227 */
+/** spec/cluster/disruptions.mu:240 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -632,27 +667,27 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:231 */
+/** spec/cluster/disruptions.mu:244 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(15, emptySet<NodeId>())
   state.rebooted = x.wrote(16, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:235 */
+/** spec/cluster/disruptions.mu:248 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:237) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:250) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '238:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '251:49').rightlyFenced, target)
   x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:242 */
+/** spec/cluster/disruptions.mu:255 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(19, action === 'reboot')) {
@@ -667,14 +702,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:245 */
+/** spec/cluster/disruptions.mu:258 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
-    if (x.asked(23, done2 && valueAt(targets, target, '247:17'))) {
+    if (x.asked(23, done2 && valueAt(targets, target, '260:17'))) {
       state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -690,7 +725,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:223 */
+/** spec/cluster/disruptions.mu:236 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -704,33 +739,33 @@ const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 224, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 225, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 185, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 187, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'assign', file, line: 189, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 5 */ { kind: 'assign', file, line: 190, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 6 */ { kind: 'assign', file, line: 194, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 9 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 10 */ { kind: 'when', file, line: 215, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 11 */ { kind: 'when', file, line: 215, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 12 */ { kind: 'when', file, line: 216, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 13 */ { kind: 'assert', file, line: 220, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 14 */ { kind: 'assign', file, line: 229, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 15 */ { kind: 'assign', file, line: 232, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 16 */ { kind: 'assign', file, line: 233, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 17 */ { kind: 'assert', file, line: 239, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 18 */ { kind: 'assert', file, line: 240, column: 24, text: 'rightly or target not in rebooted' },
-  /* 19 */ { kind: 'if', file, line: 243, column: 8, text: 'action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 243, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 21 */ { kind: 'when', file, line: 246, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 22 */ { kind: 'when', file, line: 246, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 23 */ { kind: 'if', file, line: 247, column: 8, text: 'done and targets[target]' },
-  /* 24 */ { kind: 'assign', file, line: 248, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 25 */ { kind: 'assign', file, line: 249, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 26 */ { kind: 'assign', file, line: 251, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 237, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 238, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 198, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 200, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'assign', file, line: 202, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 5 */ { kind: 'assign', file, line: 203, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 6 */ { kind: 'assign', file, line: 207, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 8 */ { kind: 'assign', file, line: 209, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 9 */ { kind: 'assign', file, line: 221, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 10 */ { kind: 'when', file, line: 228, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 11 */ { kind: 'when', file, line: 228, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 12 */ { kind: 'when', file, line: 229, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 13 */ { kind: 'assert', file, line: 233, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 14 */ { kind: 'assign', file, line: 242, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 15 */ { kind: 'assign', file, line: 245, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 16 */ { kind: 'assign', file, line: 246, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 17 */ { kind: 'assert', file, line: 252, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 18 */ { kind: 'assert', file, line: 253, column: 24, text: 'rightly or target not in rebooted' },
+  /* 19 */ { kind: 'if', file, line: 256, column: 8, text: 'action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 256, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 21 */ { kind: 'when', file, line: 259, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 22 */ { kind: 'when', file, line: 259, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 23 */ { kind: 'if', file, line: 260, column: 8, text: 'done and targets[target]' },
+  /* 24 */ { kind: 'assign', file, line: 261, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 25 */ { kind: 'assign', file, line: 262, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 26 */ { kind: 'assign', file, line: 264, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -759,12 +794,12 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:170 */
+/** spec/cluster/disruptions.mu:183 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'be2ea1d4ab8a87544d1056f9e23a19ce9c2735d6634c5a3c429546ee865a10c8',
+  hash: '6360ab956cfd9d804b2a75e071e4293be7744e3fdb31a3260925b38b2bba22d2',
   config: settingsOfNoNeedlessDisruption.fields,
   phases: [],
   state: rulesOfNoNeedlessDisruption.state,
@@ -838,31 +873,31 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:274 */
+/** spec/cluster/disruptions.mu:287 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:279) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:292) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:280 */
+/** spec/cluster/disruptions.mu:293 */
 function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:281 */
+/** spec/cluster/disruptions.mu:294 */
 function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:284 */
+/** spec/cluster/disruptions.mu:297 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
@@ -875,14 +910,14 @@ function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: Node
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:290 */
+/** spec/cluster/disruptions.mu:303 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:294 */
+/** spec/cluster/disruptions.mu:307 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -896,16 +931,16 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 295, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 296, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 275, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 276, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 282, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 285, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 285, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 287, column: 29, text: 'action in actions' },
-  /* 8 */ { kind: 'assign', file, line: 288, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 291, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 308, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 309, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 288, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 289, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 295, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 298, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 298, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 300, column: 29, text: 'action in actions' },
+  /* 8 */ { kind: 'assign', file, line: 301, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 304, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -918,12 +953,12 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:268 */
+/** spec/cluster/disruptions.mu:281 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/disruptions',
-  hash: '5db177fd385cee36cf85d44b16ac6055ccf80a56f29d66b25fe3c2ac5c3b3c69',
+  hash: 'c71981a97686237c15f63825ed73eeb4b7905c6db172bbea77a306c7f06633e2',
   config: settingsOfDryRunHolds.fields,
   phases: [],
   state: rulesOfDryRunHolds.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '7afcb498e93506e5850b088a10515007e8bdb5797ae4a83462f8734b6ca645e6',
+  hash: '98b9854da83935311069ba38448abef62a5f57449833c901af8b1a9370783ba4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '8d48b944fa0f8e12a4bbb8c438ff7cbc93d87a7c74afc0316d68833a781b1c9f',
+  hash: '3dc205c84565b2ab6619ce92194873d8bfba0418d573e8c51dfd667eecd4b176',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '32ecdf5b4335e3d7608c4d30e5f5aa43e0047c5a4054663a28e262df0fe252f0',
+  hash: '732b76e7792f68b2aaa0155ce7663eb1c58770485571162fc4aa1c9f4c84d0da',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'd90d957ca399cc289f0f85cc54f8ec75d1d99077a3d735f22cd731fa08654e33',
+  hash: 'c4d26e628736e1de1dbb55d7502ef4c309991dc3114ad20a24f7dcb48ee8ac54',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '91506993037f51b5b5435e27a1ae797a13edd97659443f0a711cb737d99d299e',
+  hash: '290c251524518b9594934a77913768737923fa8f13be0bad3d4f1e1d91736c13',
   config: settings.fields,
   phases: [],
   state: rules.state,
