@@ -49,6 +49,8 @@ import {
   ExecuteShape,
   type FencingOrdered,
   FencingOrderedShape,
+  type ParametersCompared,
+  ParametersComparedShape,
   type Place,
   PlaceShape,
   type Planned,
@@ -78,24 +80,25 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
  * - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
  * - A dry run is made when the cluster is idle, nothing else changes meanwhile, and agents set no new promotion scores or attributes.
+ * - A dry run does not read the agents' metadata, so it predicts a restart where an agent can reload. Such a change is not compared.
  */
 
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:27 */
+/** spec/cluster/disruptions.mu:28 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:32)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:33)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:35)
+ * (spec/cluster/disruptions.mu:36)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -104,13 +107,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:37) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:38) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:39) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:40) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:44) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:45) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -118,7 +121,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:162)
+ * (spec/cluster/disruptions.mu:163)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -128,23 +131,23 @@ export type Review = Rec & {
 
 /**
  * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:271)
+ * (spec/cluster/disruptions.mu:272)
  */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
 /**
  * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:275)
+ * (spec/cluster/disruptions.mu:276)
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
 /**
  * Something else than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/disruptions.mu:277)
+ * (spec/cluster/disruptions.mu:278)
  */
 export type Interfered = Rec & { readonly kind: 'Interfered' }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:279) */
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:280) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -260,7 +263,7 @@ const History$ = maker<History>(
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/disruptions.mu:49 */
+/** spec/cluster/disruptions.mu:50 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, 'stop', 'migrate_to')
@@ -268,7 +271,7 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === 'demote' ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:57 */
+/** spec/cluster/disruptions.mu:58 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -278,7 +281,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '62:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '63:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -293,10 +296,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '64:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '65:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '65:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '66:35') })]),
           )
           break matched2
         }
@@ -309,13 +312,13 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:73 */
+/** spec/cluster/disruptions.mu:74 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === 0 &&
     (o.code === o.expected || o.task === 'monitor' && o.interval === 0 && among<number>(o.code, 0, 7, 8))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:77) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:78) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -324,7 +327,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
     : o.code === 7 || !runs(entries) ? 'Inactive' : o.code === 8 || o.task === 'promote' ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:87) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:88) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? 'promote' : role === 'Running' ? 'start' : 'stop',
@@ -343,7 +346,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:103)
+ * (spec/cluster/disruptions.mu:104)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -361,7 +364,7 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:112)
+ * (spec/cluster/disruptions.mu:113)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
@@ -371,7 +374,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:120) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:121) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -383,8 +386,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '129:19').name === r.name &&
-                    itemAt(own.histories, i, '129:55').number === instance.number
+                  i => itemAt(own.histories, i, '130:19').name === r.name &&
+                    itemAt(own.histories, i, '130:55').number === instance.number
                 ),
               ),
             )
@@ -404,8 +407,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '142:30'), known, label),
-                  '142:22',
+                  correct(itemAt(own.histories, at2, '143:30'), known, label),
+                  '143:22',
                 ),
               })
             } else {
@@ -433,13 +436,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:159)
+ * (spec/cluster/disruptions.mu:160)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:164 */
+/** spec/cluster/disruptions.mu:165 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -456,11 +459,11 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '171:19'),
+            itemAt(cib.nodes, h, '172:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '171:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '171:68'))),
+            dropKeys(valueAt(truth, n, '172:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '172:68'))),
           ),
-          '171:7',
+          '172:7',
         ),
       })
     }
@@ -474,13 +477,13 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '179:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '180:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
 }
 
-/** spec/cluster/disruptions.mu:272 */
+/** spec/cluster/disruptions.mu:273 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -552,7 +555,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:197 */
+/** spec/cluster/disruptions.mu:198 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -572,20 +575,20 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:200 */
+/** spec/cluster/disruptions.mu:201 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:201 */
+/** spec/cluster/disruptions.mu:202 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(4, put(state.rings, node, ring.seq))
   state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:206) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:207) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -597,7 +600,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:215)
+ * (spec/cluster/disruptions.mu:216)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -630,10 +633,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '225:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '226:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:227 */
+/** spec/cluster/disruptions.mu:228 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
@@ -646,12 +649,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '233:57').needless, action))
+      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '234:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:240 */
+/** spec/cluster/disruptions.mu:241 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -667,27 +670,27 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:244 */
+/** spec/cluster/disruptions.mu:245 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(15, emptySet<NodeId>())
   state.rebooted = x.wrote(16, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:248 */
+/** spec/cluster/disruptions.mu:249 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:250) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:251) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '251:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '252:49').rightlyFenced, target)
   x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:255 */
+/** spec/cluster/disruptions.mu:256 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(19, action === 'reboot')) {
@@ -702,14 +705,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:258 */
+/** spec/cluster/disruptions.mu:259 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
-    if (x.asked(23, done2 && valueAt(targets, target, '260:17'))) {
+    if (x.asked(23, done2 && valueAt(targets, target, '261:17'))) {
       state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -725,7 +728,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:236 */
+/** spec/cluster/disruptions.mu:237 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -739,33 +742,33 @@ const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 237, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 238, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 198, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 200, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'assign', file, line: 202, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 5 */ { kind: 'assign', file, line: 203, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 6 */ { kind: 'assign', file, line: 207, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 8 */ { kind: 'assign', file, line: 209, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 9 */ { kind: 'assign', file, line: 221, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 10 */ { kind: 'when', file, line: 228, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 11 */ { kind: 'when', file, line: 228, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 12 */ { kind: 'when', file, line: 229, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 13 */ { kind: 'assert', file, line: 233, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 14 */ { kind: 'assign', file, line: 242, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 15 */ { kind: 'assign', file, line: 245, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 16 */ { kind: 'assign', file, line: 246, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 17 */ { kind: 'assert', file, line: 252, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 18 */ { kind: 'assert', file, line: 253, column: 24, text: 'rightly or target not in rebooted' },
-  /* 19 */ { kind: 'if', file, line: 256, column: 8, text: 'action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 256, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 21 */ { kind: 'when', file, line: 259, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 22 */ { kind: 'when', file, line: 259, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 23 */ { kind: 'if', file, line: 260, column: 8, text: 'done and targets[target]' },
-  /* 24 */ { kind: 'assign', file, line: 261, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 25 */ { kind: 'assign', file, line: 262, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 26 */ { kind: 'assign', file, line: 264, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 238, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 239, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 199, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 201, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'assign', file, line: 203, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 5 */ { kind: 'assign', file, line: 204, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 6 */ { kind: 'assign', file, line: 208, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 209, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 8 */ { kind: 'assign', file, line: 210, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 9 */ { kind: 'assign', file, line: 222, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 10 */ { kind: 'when', file, line: 229, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 11 */ { kind: 'when', file, line: 229, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 12 */ { kind: 'when', file, line: 230, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 13 */ { kind: 'assert', file, line: 234, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 14 */ { kind: 'assign', file, line: 243, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 15 */ { kind: 'assign', file, line: 246, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 16 */ { kind: 'assign', file, line: 247, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 17 */ { kind: 'assert', file, line: 253, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 18 */ { kind: 'assert', file, line: 254, column: 24, text: 'rightly or target not in rebooted' },
+  /* 19 */ { kind: 'if', file, line: 257, column: 8, text: 'action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 257, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 21 */ { kind: 'when', file, line: 260, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 22 */ { kind: 'when', file, line: 260, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 23 */ { kind: 'if', file, line: 261, column: 8, text: 'done and targets[target]' },
+  /* 24 */ { kind: 'assign', file, line: 262, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 25 */ { kind: 'assign', file, line: 263, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 26 */ { kind: 'assign', file, line: 265, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -794,7 +797,7 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:183 */
+/** spec/cluster/disruptions.mu:184 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
@@ -867,57 +870,66 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .with('Predicted', () => (x, { body, at }) => onPredicted(x, body as Predicted, at))
     .with('ContactLost', () => (x, { at }) => onContactLostOfDryRunHolds(x, at))
     .with('Interfered', () => (x, { at }) => onInterfered(x, at))
+    .with('ParametersCompared', () => (x, { body, at }) => onParametersCompared(x, body as ParametersCompared, at))
     .with('ConditionChanged', () => (x, { body, at }) => onConditionChangedOfDryRunHolds(x, body as ConditionChanged, at))
     .with('Execute', () => (x, { body, at }) => onExecuteOfDryRunHolds(x, body as Execute, at))
     .with('ChangeCompleted', () => (x, { at }) => onChangeCompleted(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:287 */
+/** spec/cluster/disruptions.mu:288 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:292) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:293) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:293 */
+/** spec/cluster/disruptions.mu:294 */
 function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:294 */
-function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
-  if (x.asked(4, condition === null)) {
+/** spec/cluster/disruptions.mu:295 */
+function onParametersCompared(x: DryRunHoldsWork, { change }: ParametersCompared, node: NodeId): void {
+  if (x.asked(4, change === 'Reloadable')) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:297 */
+/** spec/cluster/disruptions.mu:298 */
+function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
+  if (x.asked(5, condition === null)) {
+    forget(x)
+  }
+}
+
+/** spec/cluster/disruptions.mu:301 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
+  if (!x.asked(6, state.predicted !== null)) return x.refuse(6) // no dry run covers the action
   const actions = state.predicted
   if (actions !== null) {
-    if (!x.asked(6, changesRole(job.task))) return x.refuse(6) // no dry run covers the action
+    if (!x.asked(7, changesRole(job.task))) return x.refuse(7) // no dry run covers the action
     const action = RoleChange$({ node, resource: job.name, task: job.task })
-    x.assert(7, 'onlyAsPredicted', has(actions, action))
-    state.outstanding = x.wrote(8, without(state.outstanding, setOf<RoleChange>([action])))
+    const precedesStop = job.task === 'demote' && has(actions, alter(action, { task: 'stop' }))
+    x.assert(8, 'onlyAsPredicted', has(actions, action) || precedesStop)
+    state.outstanding = x.wrote(9, without(state.outstanding, setOf<RoleChange>([action])))
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:303 */
+/** spec/cluster/disruptions.mu:309 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
-  x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
+  x.assert(10, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:307 */
+/** spec/cluster/disruptions.mu:313 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -931,16 +943,17 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 308, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 309, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 288, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 289, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 295, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 298, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 298, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 300, column: 29, text: 'action in actions' },
-  /* 8 */ { kind: 'assign', file, line: 301, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 304, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 314, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 315, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 289, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 290, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 296, column: 8, text: 'change == Reloadable' },
+  /* 5 */ { kind: 'if', file, line: 299, column: 8, text: 'condition == None' },
+  /* 6 */ { kind: 'when', file, line: 302, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'when', file, line: 302, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 8 */ { kind: 'assert', file, line: 306, column: 29, text: 'action in actions or precedesStop' },
+  /* 9 */ { kind: 'assign', file, line: 307, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 10 */ { kind: 'assert', file, line: 310, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -953,18 +966,26 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:281 */
+/** spec/cluster/disruptions.mu:282 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/disruptions',
-  hash: 'c71981a97686237c15f63825ed73eeb4b7905c6db172bbea77a306c7f06633e2',
+  hash: 'ced6c746189597cd8b97726bc04658ae3acb71174559e264113129776fcb1c9f',
   config: settingsOfDryRunHolds.fields,
   phases: [],
   state: rulesOfDryRunHolds.state,
   timers: [],
   receives: [],
-  hears: [PredictedShape, ContactLostShape, InterferedShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
+  hears: [
+    PredictedShape,
+    ContactLostShape,
+    InterferedShape,
+    ParametersComparedShape,
+    ConditionChangedShape,
+    ExecuteShape,
+    ChangeCompletedShape,
+  ],
   sends: [],
   emits: [],
   sites: sitesOfDryRunHolds,

@@ -1,4 +1,5 @@
 import { predict } from '../../../src/cli/cluster/predict.ts'
+import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import { counterexampleLines, tallyText } from '../../../src/report/cluster-simulation.ts'
 import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
@@ -12,6 +13,7 @@ const seedsPerRange = 5000
  */
 export async function simulation(): Promise<SuiteResult> {
   const { MUSTER_NIGHTLY, MUSTER_RUNS, MUSTER_SEED = 1, MUSTER_SITES } = process.env
+  compileBriefly()
   const seed = 1 + seedsPerRange * (Number(MUSTER_SEED) - 1)
   const end = performance.now() + (MUSTER_NIGHTLY || MUSTER_RUNS ? Number.POSITIVE_INFINITY : 60_000)
   const { found, ...tally } = await simulateClusters({
@@ -25,7 +27,7 @@ export async function simulation(): Promise<SuiteResult> {
   const failures = found
     ? [{ name: `seed ${found.seed}`, lines: counterexampleLines(found, 'muster cluster --simulate') }]
     : []
-  const told = [tallyText(seed, tally)]
+  const told = [tallyText(seed, tally), `${tally.dryRuns} changes did what their dry runs said`]
   const { runs, faults } = tally
   return {
     suite: 'simulation',

@@ -23,6 +23,6 @@ export const predict: Predict = async (ask, request, now) => {
 function changeOf(request: Request): Change | undefined {
   if (request.do === 'resources-configure') return replacing(request.cib, line => line)
   if (request.do === 'resources-standby') return standby(request.node, request.on)
-  if (request.do === 'resources-cleanup' && !('refresh' in request)) return cleanup(request.resource, request.node)
+  if (request.do === 'resources-cleanup' && request.refresh === undefined) return cleanup(request.resource, request.node)
   return undefined
 }

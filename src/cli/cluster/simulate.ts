@@ -1,5 +1,6 @@
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { shellWord } from '../../core/shell.ts'
+import { compileBriefly } from '../../policy/compile-briefly.ts'
 import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
 import { ConfigurationError, type Spec } from '../../simulate/cluster/daemons.ts'
@@ -14,6 +15,8 @@ import { predict } from './predict.ts'
 interface SimulateOptions extends Partial<ClusterOptions> {
   readonly runs?: number
   readonly mutant?: string
+  readonly steer?: boolean
+  readonly variant?: string
   readonly logs?: boolean
 }
 
@@ -36,14 +39,13 @@ async function simulate(options: SimulateOptions): Promise<number> {
   if (live) throw new ConfigurationError(`--${live} cannot be combined with --simulate`)
   if (runs < 1) throw new ConfigurationError('--runs must be at least 1')
   if (duration > longestDuration) throw new ConfigurationError(`--duration must be at most ${longestDuration}`)
-  const campaign = {
-    seed,
-    runs,
-    predict,
-    duration: 1000 * duration,
-    setup: await setupOf(options),
-    spec: await specOf(options),
-  }
+  const { steer: steered } = options
+  if (steered && (options.variant !== undefined || options.logs))
+    throw new ConfigurationError('--steer cannot be combined with --variant or --logs')
+  const variant = variantOf(options)
+  compileBriefly()
+  const [setup, spec] = [await setupOf(options), await specOf(options)]
+  const campaign = { seed, runs, steered, variant, predict, duration: 1000 * duration, setup, spec }
   const result = await simulateClusters(campaign)
   const { found } = result
   const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)
@@ -64,10 +66,16 @@ async function simulate(options: SimulateOptions): Promise<number> {
 
 /** A generated CIB is printed before the logs. A user's CIB is not, since it may hold secrets. */
 async function logsOf(campaign: Campaign, seed: number, known: readonly string[] | undefined): Promise<string[]> {
-  const trial = drawTrial(campaign, seed)
+  const trial = drawTrial(campaign, seed, campaign.variant)
   const lines = campaign.setup ? [] : trial.setup.sites.map(one => one.cib)
   if (!known) await runSchedule(trial, trial.faults, line => lines.push(line))
   return lines.concat(known ?? [])
+}
+
+function variantOf({ variant }: SimulateOptions): number[] | undefined {
+  if (variant !== undefined && !/^\d{1,6}(\.\d{1,6}){0,99}$/.test(variant))
+    throw new ConfigurationError('--variant must be up to 100 numbers with dots between them, such as 3.1.2')
+  return variant?.split('.').map(Number)
 }
 
 async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefined> {

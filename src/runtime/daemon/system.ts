@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
+import type { KnetSystem } from '../ring/knet/transport.ts'
 import type { OpenLinks } from '../ring/tls/links.ts'
 import { openUdp } from '../ring/udp.ts'
 
@@ -10,6 +11,8 @@ export interface System {
   readonly clock: Clock
   readonly files: Files
   readonly openUdp: typeof openUdp
+  /** Replaces the sockets and the clock of knet. */
+  readonly knet?: KnetSystem
   readonly openLinks: OpenLinks
   readonly openControl: typeof openControl
   /** A request to the control socket of another daemon on this machine. */

@@ -53,7 +53,16 @@ export async function openTransport(
   if (knet) {
     const { openKnet } = await import('../ring/knet/transport.ts')
     const onUdpu = (any: boolean) => host()?.configure('Totempg', { netmtu: knet.packets[any ? 'udpu' : 'knet'] })
-    transport = await openKnet({ ...udpu, onUdpu, settings: knet.settings, keys: keys ?? [], log })
+    const { soon } = system.clock
+    transport = await openKnet({
+      ...udpu,
+      onUdpu,
+      soon,
+      settings: knet.settings,
+      keys: keys ?? [],
+      log,
+      system: system.knet,
+    })
   } else transport = await system.openUdp(udpu)
   return transport
 }

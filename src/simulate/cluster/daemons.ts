@@ -1,12 +1,13 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { configureNode, machineConfigs } from '../../runtime/control/configure.ts'
 import type { Daemon, DaemonOptions } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { combineListeners } from '../../runtime/groups/listeners.ts'
 import type { Clock } from '../../runtime/host/clock.ts'
-import { PortError } from '../../runtime/host/host.ts'
+import { type Host, PortError } from '../../runtime/host/host.ts'
 import { StoreError } from '../../runtime/host/store.ts'
 import { startLive } from '../../runtime/node/live.ts'
 import { clusterOf } from '../../runtime/resources/cluster.ts'
@@ -17,8 +18,10 @@ import { nodeCib } from '../../runtime/tickets/node-cib.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 import { controllerMachines, controllerParentMachines } from '../../specs/stacks.ts'
 import { agentsOf } from './agents.ts'
+import { doubt } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
 import { simulatedReplication } from './replication.ts'
+import { ringOptionsOf } from './ring-options.ts'
 import { parentConfigOf, startSimulatedSatellite, withSatellites } from './satellites.ts'
 import type { Unit } from './schedule.ts'
 import { bothSupplies, memberResource, type Setup } from './setup.ts'
@@ -41,6 +44,7 @@ export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
+const observedInputs = ['Shot', 'ParametersCompared']
 
 /** Thrown when a configuration or an option of the simulation is invalid. */
 export class ConfigurationError extends Error {}
@@ -65,8 +69,10 @@ export function supervisor(world: World, spec: Spec): () => void {
     connections.check()
     // Marks the resource of a dead floating member as stopped, so that its monitor fails. An action in progress reports first.
     for (const one of world.setup.booth?.floating ? world.machines : [])
-      if (!one.processes.has('booth') && one.resources.get(memberResource)?.failed === false)
+      if (!one.processes.has('booth') && one.resources.get(memberResource)?.failed === false) {
+        doubt(world, one, memberResource, 'monitor')
         setInstance(world, one, memberResource, undefined)
+      }
     const now = world.clock.now()
     for (const { machine, unit, start } of units) {
       if (!machine.on && now >= machine.notBefore.boot && !faultOn(world, machine, 'power-off')) {
@@ -98,7 +104,7 @@ export function keptDown({ faults }: World, { name }: Machine, unit: Unit): bool
 }
 
 async function runDaemon(world: World, machine: Machine, unit: Unit, start: Start): Promise<void> {
-  const process: Process = { machine, unit, alive: true, hangUps: new Set() }
+  const process: Process = { machine, unit, alive: true, receivers: new Map(), hangUps: new Set() }
   machine.processes.set(unit, process)
   for (const one of world.observers) one.started?.(process)
   let error: Error | undefined
@@ -133,13 +139,26 @@ function optionsOf(
     log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
     observer: host => {
       process.host = host
+      observeInputs(world, process, host)
       return combineListeners(world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind) })))
     },
   }
 }
 
+/** Listeners receive only the signals that machines emit, so the runtime's answers are shown to the observers on their way in. */
+function observeInputs(world: World, process: Process, host: Host): void {
+  const { sendSignal } = host
+  const observed: Host['sendSignal'] = signal => {
+    if (process.alive && observedInputs.includes(signal.kind))
+      for (const one of world.observers) one.handlerFor?.(process, signal.kind)?.(signal)
+    return sendSignal(signal)
+  }
+  Object.assign(host, { sendSignal: observed })
+}
+
 function ringNode(world: World, spec: Spec, machine: Machine, connections: Connections): Start {
-  const { conf, cib, machines } = machine.site as Site
+  const site = machine.site as Site
+  const { cib, machines } = site
   const members = machines.map(({ nodeid, name }) => ({ id: nodeid, name }))
   const { cluster, diagnostics } = clusterOf(cib, 'CIB', members)
   if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
@@ -147,24 +166,25 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
-  const node = nodeOrThrow(
-    configureNode(stack, machine.nodeid, {
-      ...(isParent && { Parent: parentConfigOf(world) }),
-      ...machineConfigs(conf),
-      // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
-      ControllerWords: { largestPart: 2000 },
-      Controller: { initial: cluster, ...(!world.setup.booth && { window: 3 }) },
-      Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
-    }),
-  )
-  const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
+  const nodeFor = (conf: CorosyncConf): Node =>
+    nodeOrThrow(
+      configureNode(stack, machine.nodeid, {
+        ...(isParent && { Parent: parentConfigOf(world) }),
+        ...machineConfigs(conf),
+        // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
+        ControllerWords: { largestPart: 2000 },
+        Controller: { initial: cluster, ...(!world.setup.booth && { window: 3 }) },
+        Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
+      }),
+    )
+  const first = nodeFor(site.conf)
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
     cleanUpPredecessor(machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
-    const { port } = conf.totem
-    return startLive({ ...options, system, agents, node, addresses, members, port, blockUnlisted: true })
+    const node = site.currentConf === site.conf ? first : nodeFor(site.currentConf)
+    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, node, members })
   }
 }
 

@@ -1,9 +1,10 @@
 import type { Random } from '../../core/random.ts'
+import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
 import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
-import { arbitrator, namesIn, replica, type Setup, satelliteName } from './setup.ts'
+import { arbitrator, namesIn, replica, type Setup, type SiteSetup, satelliteName } from './setup.ts'
 
 /** Sets of fault kinds that interact. A seed's swarm consists of most of one set and a random subset of all kinds. */
 const mixes: readonly (readonly Kind[])[] = [
@@ -44,7 +45,30 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   if (setup.ordinaryDay ?? r.chance(0.2)) faults.push(...drawDay(r, main, 1.5 * duration))
   else if (!setup.satellites && r.chance(0.6)) faults.push(...drawEpisodes(r, setup, main, duration))
   else faults.push(...drawSwarm(r, setup, targets, duration))
+  const last = Math.max(10_000, ...faults.map(one => one.at))
+  for (const [i, site] of setup.sites.entries()) faults.push(...drawRingFaults(r.fork(10 + i), site, last))
   return admissible(setup, faults)
+}
+
+/** Draws reloads, failures of one link, and losses of the quorum device. The other link never fails, so no node is cut off. */
+function drawRingFaults(r: Random, site: SiteSetup, duration: number): Fault[] {
+  const { conf, otherConf } = site
+  const names = namesIn(site)
+  const links = usableKnet(conf)?.links ?? []
+  const amount = links.length > 1 ? r.pick(links).link : undefined
+  const possible = [
+    ...(amount === undefined ? [] : (['link-down'] as const)),
+    ...(otherConf ? (['reload'] as const) : []),
+    ...(conf.quorum.device ? (['device-unreachable'] as const) : []),
+  ]
+  const faults: Fault[] = []
+  for (let at = r.between(3000, 12_000); possible.length > 0 && at < duration; at += r.between(0, 25_000)) {
+    const kind = r.pick(possible)
+    const lasting = { at, kind, on: r.pick([names, [r.pick(names)]]), ms: r.between(500, 20_000) }
+    if (kind === 'reload') faults.push({ at, kind, on: names, ms: 0 })
+    else faults.push(kind === 'link-down' ? { ...lasting, amount: amount as number } : lasting)
+  }
+  return faults
 }
 
 /** Sorts faults by time, and drops those that the checks cannot follow. */

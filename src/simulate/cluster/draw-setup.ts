@@ -1,8 +1,9 @@
 import type { Random } from '../../core/random.ts'
 import { readBoothConf } from '../../formats/booth/booth-conf.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
-import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { pairs } from './cib.ts'
+import { confFeatures, drawConf } from './draw-conf.ts'
 import { drawFencing } from './draw-fencing.ts'
 import {
   firstSatellite,
@@ -48,7 +49,8 @@ export function drawSetup(r: Random): Setup {
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
   const sites = sizes.map((size, i) => {
     const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
-    const conf = drawConf(r, names, i + 1, geo ? 1500 : r.pick(ordinaryDay ? [3000, 8000, 15_000] : [1000, 3000, 3000]))
+    const token = geo ? 1500 : r.pick(ordinaryDay ? [3000, 8000, 15_000] : [1000, 3000, 3000])
+    const confs = drawConf(r, { names, site: i + 1, token, knetShare: satellites ? 0 : ordinaryDay ? 0.5 : 0.15 })
     const ticketing = {
       geo,
       ordinaryDay,
@@ -58,7 +60,7 @@ export function drawSetup(r: Random): Setup {
       unowned,
       ...(replicated && { shared: r.fork(7) }),
     }
-    return drawSite(r, names, conf, ticketing, remotes)
+    return { ...drawSite(r, names, confs.conf, ticketing, remotes), ...confs }
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
   const features = Object.entries({
@@ -97,22 +99,6 @@ function drawBans(r: Random, ids: readonly string[], remotes: readonly string[])
     .flatMap(rsc =>
       remotes.map(node => tag('rsc_location', { id: `ban-${rsc}-${node}`, rsc, node, score: '-INFINITY' })),
     )
-}
-
-function drawConf(r: Random, names: readonly string[], site: number, timeout: number): CorosyncConf {
-  const section = (name: string, ...lines: string[]): string => [`${name} {`, ...lines, '}\n'].join('\n')
-  const nodes = names.map((name, i) =>
-    section('node', `name: ${name}`, `nodeid: ${i + 1}`, `ring0_addr: 10.0.${site}.${i + 1}`),
-  )
-  // Most seeds hold an idle token early, because its rotations are the most expensive part of a run.
-  const idling = r.chance(0.9) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
-  const token = [`token: ${timeout}`, 'token_coefficient: 0']
-  const pair = names.length === 2 && r.chance(0.9) ? ['two_node: 1', `wait_for_all: ${r.between(0, 1)}`] : []
-  const text =
-    section('totem', 'version: 2', 'transport: udpu', ...token, ...idling) +
-    section('nodelist', ...nodes) +
-    section('quorum', 'provider: corosync_votequorum', ...pair)
-  return readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
 }
 
 interface TicketSetup {
@@ -174,7 +160,8 @@ function drawSite(
     tag('op_defaults', {}, [pairs('meta_attributes', 'operations', { timeout: r.pick(['10s', '20s', '60s']) })]),
   ]
   const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
-  const nodes = `${names.join(' ')}${conf.quorum.twoNode ? ' (two_node)' : ''}`
+  const features = confFeatures(conf).join(', ')
+  const nodes = `${names.join(' ')}${features && ` (${features})`}`
   const summary = `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`
   return { switches: fencing.switches, conf, cib, summary }
 }

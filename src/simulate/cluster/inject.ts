@@ -59,6 +59,9 @@ function aimed(world: World, { aim, ...fault }: Fault, emitter?: Machine): Fault
 export function inject(world: World, operator: Operator, fault: Fault): () => void {
   world.log('schedule', faultText(fault))
   world.faults.add(fault)
+  const site = world.sites.find(one => one.machines.some(({ name }) => fault.on.includes(name)))
+  if (fault.kind === 'reload' && site?.otherConf)
+    site.currentConf = site.currentConf === site.conf ? site.otherConf : site.conf
   const ends = [...world.machines, ...world.satellites]
     .filter(one => fault.on.includes(one.name))
     .map(one => begin(world, operator, fault, one))
@@ -97,6 +100,8 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       if (kind === 'state-lost') machine.sockets.delete(unit)
       for (const one of world.observers) one.stateLost?.(machine, unit)
       return undefined
+    case 'reload':
+      return process && void whenRunning(process, () => void process.daemon?.reload())
     case 'move-satellites': {
       const steering = rec(
         fault.action === 'drain' ? { kind: 'DrainParent', parent: machine.nodeid } : { kind: 'Rebalance' },

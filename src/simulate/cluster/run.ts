@@ -7,6 +7,7 @@ import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { inject, whenDue } from './inject.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
+import { runQuorumDevice } from './quorum-device.ts'
 import { hasRecovered } from './recovery.ts'
 import { checkRestartHolds } from './replication.ts'
 import { watchNotifications, watchQuorum } from './rules.ts'
@@ -21,6 +22,8 @@ export interface Trial {
   readonly setup: Setup
   readonly facts: readonly CibFacts[]
   readonly seed: number
+  /** Replaces the seed of latencies and other timing, in a variant. */
+  readonly timing?: number
   /** Without it, the operator makes no dry runs. */
   readonly predict?: Predict | undefined
   /** Called before anything runs. */
@@ -47,11 +50,11 @@ const maxStepsPerTick = 500_000
 
 /** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
-  { spec, setup, facts, seed, predict, observe }: Trial,
+  { spec, setup, facts, seed, timing = seed, predict, observe }: Trial,
   faults: readonly Fault[],
   log?: (line: string) => void,
 ): Promise<Run> {
-  const world = createWorld(setup, facts, seed, log)
+  const world = createWorld(setup, facts, timing, log)
   const { clock } = world
   const assumptions = watchAssumptions(world)
   const oracle = createOracle(world, spec, assumptions.excuses)
@@ -64,6 +67,7 @@ export async function runSchedule(
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
   const supervise = supervisor(world, spec)
+  const devices = world.sites.map(site => runQuorumDevice(world, site))
   const repairs: (() => void)[] = []
   let steps = 0
 
@@ -72,7 +76,7 @@ export async function runSchedule(
   }
   async function runFor(ms: number): Promise<void> {
     for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
-      clock.at(clock.now(), supervise)
+      for (const poll of [supervise, ...devices]) clock.at(clock.now(), poll)
       steps += await advance(world, clock.now() + tick)
       sample()
       convergence.sample()

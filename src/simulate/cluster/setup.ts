@@ -45,6 +45,8 @@ export const satelliteName = (i: number): string => `s${i + 1}`
 
 export interface SiteSetup {
   readonly conf: CorosyncConf
+  /** Each reload alternates between `conf` and this one. */
+  readonly otherConf?: CorosyncConf
   readonly cib: string
   /** Keyed by the `ip` parameter of a fence device. A device without an entry switches the node that the request names. */
   readonly switches: ReadonlyMap<string, PowerSwitch>
@@ -73,8 +75,8 @@ export function namesIn({ conf }: SiteSetup): string[] {
 }
 
 /** The time after which the ring has noticed the loss of a node. */
-export function membershipTime({ conf: { totem } }: SiteSetup): number {
-  return totem.token + totem.consensus
+export function membershipTime({ conf, otherConf = conf }: SiteSetup): number {
+  return Math.max(...[conf, otherConf].map(({ totem }) => totem.token + totem.consensus))
 }
 
 /** Whether each fence device is reachable from at least one of these nodes. */

@@ -11,11 +11,13 @@
  * Read the files in this order:
  * 1. The data of a run: `setup`, `schedule`, `world`, `cib`.
  * 2. The main loop: this file, `run`, `inject`, `operator`.
- * 3. The daemons: `spec`, `daemons`, `satellites`, `replication`.
- * 4. Their environment: `system`, `disk`, `connections`, `agents`, `resource-agent`, `fence-agent`.
- * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `satellite-clients`.
- * 6. Recovery checks: `recovery`, `runnable`, `convergence`.
- * 7. Random clusters and faults: `draw-setup`, `draw-fencing`, `draw-schedule`, `draw-site-faults`.
+ * 3. The daemons: `spec`, `daemons`, `ring-options`, `satellites`, `replication`.
+ * 4. Their environment: `system`, `disk`, `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`.
+ * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `marks`, `satellite-clients`.
+ * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`.
+ * 7. Recovery checks: `recovery`, `runnable`, `convergence`.
+ * 8. Random clusters and faults: `draw-setup`, `draw-conf`, `draw-fencing`, `draw-schedule`, `draw-episodes`, `draw-site-faults`.
+ * 9. The search that coverage steers: `coverage`, `variants`, `steering`.
  */
 
 import { random } from '../../core/random.ts'
@@ -25,9 +27,11 @@ import type { Spec } from './daemons.ts'
 import { drawSchedule } from './draw-schedule.ts'
 import { drawSetup } from './draw-setup.ts'
 import type { Predict } from './dry-runs.ts'
-import { type Run, runSchedule, type Trial } from './run.ts'
+import { type Run, runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
+import { createSteering } from './steering.ts'
+import { type Scheduled, variantOf } from './variants.ts'
 import type { Violation } from './world.ts'
 
 export interface Campaign {
@@ -38,6 +42,10 @@ export interface Campaign {
   /** The first seed. Later runs use the following integers. */
   readonly seed: number
   readonly runs: number
+  /** Coverage steers the search, so that about half of the runs are variants of earlier ones. */
+  readonly steered?: boolean | undefined
+  /** Runs this variant of each seed. */
+  readonly variant?: readonly number[] | undefined
   /** The period in which faults begin, in simulated milliseconds. */
   readonly duration?: number | undefined
   /** Seeds whose cluster it rejects are skipped, and do not count as runs. */
@@ -58,10 +66,13 @@ export interface Tally {
   excused: number
   /** The number of changes that were compared with their dry runs. */
   dryRuns: number
+  /** The number of branches and their combinations that a steered search has reached. */
+  features?: number
 }
 
 export interface Counterexample {
   readonly seed: number
+  readonly variant?: readonly number[]
   readonly cluster: string
   readonly violation: Violation
   /** How many faults had begun before the schedule was shrunk. */
@@ -74,35 +85,41 @@ export interface Counterexample {
 export function drawTrial(
   campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration'>,
   seed: number,
-): Trial & { readonly faults: readonly Fault[] } {
+  variant: readonly number[] = [],
+): Scheduled {
   const r = random(seed)
   const { spec, predict, setup = drawSetup(r.fork(1)), duration = 60_000 } = campaign
   const facts = setup.sites.map(factsOf)
-  return { spec, predict, setup, facts, seed, faults: drawSchedule(r.fork(2), setup, facts, duration) }
+  const faults = drawSchedule(r.fork(2), setup, facts, duration)
+  return variant.reduce<Scheduled>(variantOf, { spec, predict, setup, facts, seed, faults })
 }
 
 /** Runs seeds until one violates a property. */
 export async function simulateClusters(campaign: Campaign): Promise<Tally & { readonly found?: Counterexample }> {
   const tally: Tally = { runs: 0, faults: 0, steps: 0, simulated: 0, excused: 0, dryRuns: 0 }
-  for (let seed = campaign.seed; tally.runs < campaign.runs && !campaign.enough?.(); seed++) {
-    const trial = drawTrial(campaign, seed)
+  const steering = campaign.steered ? createSteering(campaign.seed) : undefined
+  for (let next = campaign.seed; tally.runs < campaign.runs && !campaign.enough?.(); next++) {
+    const { seed, variant } = steering?.next() ?? { seed: next, variant: campaign.variant ?? [] }
+    const trial = drawTrial(campaign, seed, variant)
     if (campaign.accepts?.(trial.setup) === false) {
       tally.skipped = (tally.skipped ?? 0) + 1
       continue
     }
     tally.runs++
-    const run = await runSchedule(trial, trial.faults)
+    const run = await (steering?.run({ seed, variant }, trial) ?? runSchedule(trial, trial.faults))
     tally.faults += run.faults.length
     tally.steps += run.steps
     tally.simulated += run.simulated
     tally.dryRuns += run.dryRuns
     tally.excused += Math.sign(run.excused)
-    if (run.violation) return { ...tally, found: await counterexample(trial, run) }
+    if (steering) tally.features = steering.features()
+    if (run.violation)
+      return { ...tally, found: { ...(await counterexample(trial, run)), ...(variant.length > 0 && { variant }) } }
   }
   return tally
 }
 
-export async function counterexample(trial: Trial & Pick<Run, 'faults'>, failed: Run): Promise<Counterexample> {
+export async function counterexample(trial: Scheduled, failed: Run): Promise<Counterexample> {
   // Faults that never began still decide when the recovery does, so the log needs the very schedule that was given.
   const replay = async (given: readonly Fault[]) => ({ ...(await runSchedule(trial, given)), given })
   const { given } = await shrink({ ...failed, given: trial.faults }, replay, run => run.violation?.property)

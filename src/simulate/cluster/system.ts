@@ -6,6 +6,7 @@ import type { Files } from '../../runtime/host/files.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
 import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
+import type { KnetSettings } from '../../runtime/ring/knet/settings.ts'
 import { createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
 import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
@@ -28,6 +29,13 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
     files: filesOf(world, process),
     bootId: () => String(process.machine.bootedAt),
     openUdp,
+    knet: {
+      clock,
+      bind: async (self, bound) => {
+        const { addresses, link } = bound as KnetSettings['links'][number]
+        return endpoint({ datagrams: socketOf(world, process, peers, { self, addresses }, link) }, addresses)
+      },
+    },
     openLinks: linksOver(openUdp),
     openControl: async (_, handlers) => {
       process.control = handlers
@@ -119,28 +127,38 @@ function filesOf(world: World, process: Process): Files {
   }
 }
 
-function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
+/** A socket on one link. `addresses` lists the nodes on that link, including this one. */
+function socketOf(
+  world: World,
+  process: Process,
+  peers: ReadonlyMap<NodeId, Machine>,
+  { self, addresses }: Pick<UdpOptions, 'self' | 'addresses'>,
+  link: number,
+): Datagrams {
   const { machine, unit } = process
-  const source = options.addresses.get(options.self) ?? ''
-  const routes = new Map([...options.addresses].map(([id, address]) => [address, peers.get(id) as Machine]))
-  const datagrams: Datagrams = {
+  const source = addresses.get(self) ?? ''
+  const routes = new Map([...addresses].map(([id, address]) => [address, peers.get(id) as Machine]))
+  const isDown = (at: Machine): boolean => unit === 'node' && faultOn(world, at, 'link-down')?.amount === link
+  return {
     send: (bytes, address, left) => {
       const listed = routes.get(address) as Machine
       const to = unit === 'booth' ? memberOf(listed) : listed
       const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
-      const datagram = { kind: 'Datagram', unit, source, bytes } as Datagram
-      if (process.alive && !(loss && machine.r.chance(loss / 100))) world.net.send(machine.index, to.index, datagram)
+      const lost = (loss && machine.r.chance(loss / 100)) || isDown(machine) || isDown(to)
+      const datagram = { kind: 'Datagram', unit, link, source, bytes } as Datagram
+      if (process.alive && !lost) world.net.send(machine.index, to.index, datagram)
       left(null)
     },
-    listen: sendSignal => {
-      process.receive = ({ bytes, source }) => {
-        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => sendSignal(bytes, source))
-      }
-    },
-    close: async () => {
-      process.receive = undefined
-    },
+    listen: receive =>
+      void process.receivers.set(link, ({ bytes, source }) => {
+        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => receive(bytes, source))
+      }),
+    close: async () => void process.receivers.delete(link),
   }
+}
+
+function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
+  const datagrams = socketOf(world, process, peers, options, 0)
   const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
   datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from)))
   return udpu

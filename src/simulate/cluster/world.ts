@@ -1,5 +1,6 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type Random, random } from '../../core/random.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { ControlHandlers } from '../../runtime/control/control.ts'
 import type { Daemon, Exit } from '../../runtime/daemon/daemon.ts'
 import type { Host } from '../../runtime/host/host.ts'
@@ -34,6 +35,8 @@ export interface Violation {
 }
 
 export interface Site extends SiteSetup, CibFacts {
+  /** The corosync.conf on the nodes' disks. */
+  currentConf: CorosyncConf
   readonly machines: Machine[]
   /** The satellites that run this site's resources. */
   readonly remotes: Machine[]
@@ -121,13 +124,15 @@ export interface Process {
   /** The runtime that executes the daemon's state machines. */
   host?: Host
   control?: ControlHandlers | undefined
-  receive?: ((datagram: Datagram) => void) | undefined
+  /** The listeners of its sockets, by link. */
+  readonly receivers: Map<number, (datagram: Datagram) => void>
   /** Callbacks that break the open connections to its control socket when the process ends. */
   readonly hangUps: Set<() => void>
 }
 
 export interface Datagram extends Named {
   readonly unit: Unit
+  readonly link: number
   readonly source: string
   readonly bytes: Uint8Array
 }
@@ -164,10 +169,13 @@ export function createWorld(
     loss: 0,
     duplicate: r.pick([0, 0.01]),
   }
-  const net = simNet(clock, r.fork(0), links, ({ to, message }) =>
-    machines[to]?.processes.get((message as Datagram).unit)?.receive?.(message as Datagram),
+  const net = simNet(clock, r.fork(0), links, ({ to, message }) => {
+    const datagram = message as Datagram
+    machines[to]?.processes.get(datagram.unit)?.receivers.get(datagram.link)?.(datagram)
+  })
+  const sites = setup.sites.map(
+    (site, i): Site => ({ ...site, ...(facts[i] as CibFacts), currentConf: site.conf, machines: [], remotes: [] }),
   )
-  const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [], remotes: [] }))
   const world: World = {
     setup,
     clock,

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/machine.ts'
-import { bindEndpoint, type Endpoint, endpoint } from '../sockets.ts'
+import { type bindEndpoint, type Endpoint, endpoint } from '../sockets.ts'
 import { forEachLink, type KnetSettings, type Log } from './settings.ts'
 
 /** The socket buffer size of libknet. One visit of the token may bring more than a megabyte. */
@@ -10,6 +10,7 @@ export type LinkEndpoints = Map<number, Endpoint>
 
 /** Binds these links. If a link that is not `optional` cannot be bound, closes all of them and rejects. */
 export async function bindLinks(
+  bind: typeof bindEndpoint,
   self: NodeId,
   links: KnetSettings['links'],
   optional: (link: number) => boolean,
@@ -17,9 +18,7 @@ export async function bindLinks(
 ): Promise<LinkEndpoints> {
   const endpoints: LinkEndpoints = new Map()
   try {
-    await forEachLink(links, optional, log, async one =>
-      endpoints.set(one.link, await bindEndpoint(self, one, bufferBytes)),
-    )
+    await forEachLink(links, optional, log, async one => endpoints.set(one.link, await bind(self, one, bufferBytes)))
   } catch (error) {
     await closeLinks(endpoints)
     throw error

@@ -2,7 +2,7 @@ import type { Named, NodeId } from '../../../core/machine.ts'
 import { after } from '../../host/timer.ts'
 import type { Authkey } from '../authkey.ts'
 import type { Datagrams } from '../datagrams.ts'
-import { createOutlet, type Endpoint, endpoint } from '../sockets.ts'
+import { bindEndpoint, createOutlet, type Endpoint, endpoint } from '../sockets.ts'
 import { type Arrival, type LinkStatus, type Relinking, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
 import { Handle } from './handle.ts'
 import { secretsOf } from './keyring.ts'
@@ -17,23 +17,31 @@ interface KnetOptions extends UdpOptions {
   readonly log: Log
   /** Called when the first peer starts to use udpu, and when the last one stops. */
   readonly onUdpu: (any: boolean) => void
+  /** The real sockets and clock by default. */
+  readonly system?: KnetSystem | undefined
 }
 
-const clock: Clock = {
+export interface KnetSystem {
+  readonly bind: typeof bindEndpoint
+  readonly clock: Clock
+}
+
+const realClock: Clock = {
   // The clock that libknet stamps its pings with.
   now: () => Number(process.hrtime.bigint()) / 1e6,
   // After a long step, pongs that wait in the socket are read before their timeout fires.
   after: (ms, fire) => after(ms, () => setImmediate(fire)),
 }
+const realSystem: KnetSystem = { bind: bindEndpoint, clock: realClock }
 
 /** Binds one socket for each link, and carries Totem over knet. Rejects if the first link cannot be bound. */
 export async function openKnet(options: KnetOptions): Promise<Transport> {
-  const { self, settings, log } = options
-  return connect(await bindLinks(self, settings.links, optionalLinks(settings), log), options)
+  const { self, settings, log, system = realSystem } = options
+  return connect(await bindLinks(system.bind, self, settings.links, optionalLinks(settings), log), options)
 }
 
 function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
-  const { self, codec, log } = options
+  const { self, codec, log, system = realSystem } = options
   let { settings, addresses: nodes } = options
   let { crypto } = settings
   let open = true
@@ -45,7 +53,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   const handle = new Handle({
     self,
     settings: bound(),
-    clock,
+    clock: system.clock,
     log,
     secrets: secretsOf(settings, options.keys),
     launch: (link, to, datagram) => outlet.launch(endpoints.get(link) as Endpoint, to, datagram),
@@ -115,7 +123,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   async function prepare(next: KnetSettings): Promise<Relinking> {
     const missing = next.links.filter(one => !endpoints.has(one.link))
     const known = (link: number) => missing.length < next.links.length && settings.links.some(one => one.link === link)
-    const added = await bindLinks(self, missing, known, log)
+    const added = await bindLinks(system.bind, self, missing, known, log)
     const abandon = () => closeLinks(added)
     return { abandon, commit: () => (open ? relink(next, added) : void abandon()) }
   }

@@ -1,0 +1,97 @@
+import { random } from '../../core/random.ts'
+import { covering, type Feature } from './coverage.ts'
+import type { Spec } from './daemons.ts'
+import { type Run, runSchedule, type Trial } from './run.ts'
+import type { Scheduled } from './variants.ts'
+
+/** Identifies a run: a seed, and the numbers of the variants that were derived from it in turn. */
+export interface Lineage {
+  readonly seed: number
+  readonly variant: readonly number[]
+}
+
+/** A search that coverage steers. It keeps the runs that reach new features, and tries variants of those with the rarest. */
+export interface Steering {
+  /** The next run to try: a new seed, or a variant of a kept run. */
+  readonly next: () => Lineage
+  /** Runs a trial, and keeps its lineage if it violates nothing and reaches a new feature. */
+  readonly run: (lineage: Lineage, trial: Scheduled) => Promise<Run>
+  /** Few kept runs that together reach all features, in descending order of their rare features per step. */
+  readonly distilled: () => Lineage[]
+  readonly features: () => number
+}
+
+interface Kept extends Lineage {
+  readonly features: Int32Array
+  readonly steps: number
+  /** The number of variants that were tried. */
+  tried: number
+}
+
+/** The share of new seeds. Variants keep their cluster, so only new seeds bring other clusters. */
+const freshShare = 0.5
+/** A run is chosen as the best of this many. */
+const tournament = 4
+/** The cost of setting up a run, in steps. */
+const overhead = 5000
+
+export function createSteering(firstSeed: number): Steering {
+  const r = random(firstSeed).fork(4)
+  /** The number of runs that have reached each feature. */
+  const counts = new Map<Feature, number>()
+  const kept: Kept[] = []
+  const reached = new Set<Feature>()
+  const covered = new WeakMap<Spec, Spec>()
+  let seed = firstSeed
+
+  function worth({ features, steps }: Kept, except?: ReadonlySet<Feature>): number {
+    let rarity = 0
+    for (const one of features) if (!except?.has(one)) rarity += (counts.get(one) as number) ** -2
+    return rarity / (steps + overhead)
+  }
+
+  function next(): Lineage {
+    if (kept.length < tournament || r.chance(freshShare)) return { seed: seed++, variant: [] }
+    const drawn = Array.from({ length: tournament }, () => r.pick(kept))
+    const scores = drawn.map(one => worth(one) / (1 + one.tried))
+    const parent = drawn[scores.indexOf(Math.max(...scores))] as Kept
+    return { seed: parent.seed, variant: [...parent.variant, ++parent.tried] }
+  }
+
+  function watching({ spec }: Trial): Spec {
+    if (!covered.has(spec)) covered.set(spec, covering(spec, reached))
+    return covered.get(spec) as Spec
+  }
+
+  async function run(lineage: Lineage, trial: Scheduled): Promise<Run> {
+    reached.clear()
+    const result = await runSchedule({ ...trial, spec: watching(trial) }, trial.faults)
+    if (result.violation) return result
+    const known = counts.size
+    for (const one of reached) counts.set(one, (counts.get(one) ?? 0) + 1)
+    if (counts.size > known)
+      kept.push({ ...lineage, features: Int32Array.from(reached), steps: result.steps, tried: 0 })
+    return result
+  }
+
+  /** Greedy set cover. A run's worth only falls as others are chosen, so it is computed again only when the run is at the front. */
+  function distilled(): Lineage[] {
+    const done = new Set<Feature>()
+    const queue = kept.map(one => ({ one, value: worth(one) })).sort((a, b) => a.value - b.value)
+    const chosen: Lineage[] = []
+    for (let front = queue.pop(); front; front = queue.pop()) {
+      const { one } = front
+      const value = worth(one, done)
+      if (value === 0) continue
+      if (value < (queue.at(-1)?.value ?? 0)) {
+        queue.splice(queue.findLastIndex(other => other.value < value) + 1, 0, { one, value })
+        continue
+      }
+      chosen.push({ seed: one.seed, variant: one.variant })
+      for (const feature of one.features) done.add(feature)
+    }
+    return chosen
+  }
+
+  return { next, run, distilled, features: () => counts.size }
+}
