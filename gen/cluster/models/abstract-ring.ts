@@ -86,7 +86,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
  * `cluster/models/ring-refinement` checks that EVS and votequorum refine it.
  *
  * A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
- * every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered in between.
+ * every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered after that.
  */
 
 const file = 'spec/cluster/models/abstract-ring.mu'
@@ -143,33 +143,37 @@ export type Dark = Rec & { readonly kind: 'Dark' }
 /**
  * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
  * the others do receive that message, in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
- * `BootAlone`: the next daemon to start forms a ring of its own. `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:40)
+ * `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
+ * `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
+ * (spec/cluster/models/abstract-ring.mu:41)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:41 */
+/** spec/cluster/models/abstract-ring.mu:42 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:42 */
+/** spec/cluster/models/abstract-ring.mu:43 */
 export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:43 */
+/** spec/cluster/models/abstract-ring.mu:44 */
 export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:44 */
+/** spec/cluster/models/abstract-ring.mu:45 */
 export type BootAlone = Rec & { readonly kind: 'BootAlone' }
 
-/** spec/cluster/models/abstract-ring.mu:45 */
-export type Mend = Rec & { readonly kind: 'Mend' }
-
 /** spec/cluster/models/abstract-ring.mu:46 */
-export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
+export type BootTogether = Rec & { readonly kind: 'BootTogether' }
 
 /** spec/cluster/models/abstract-ring.mu:47 */
+export type Mend = Rec & { readonly kind: 'Mend' }
+
+/** spec/cluster/models/abstract-ring.mu:48 */
+export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
+
+/** spec/cluster/models/abstract-ring.mu:49 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:49) */
+/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:51) */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
 export const SaidShape: RecordShape = {
@@ -288,6 +292,8 @@ export const LoseTokenShape: RecordShape = {
 
 export const BootAloneShape: RecordShape = { kind: 'record', name: 'BootAlone', tag: true, fields: [] }
 
+export const BootTogetherShape: RecordShape = { kind: 'record', name: 'BootTogether', tag: true, fields: [] }
+
 export const MendShape: RecordShape = { kind: 'record', name: 'Mend', tag: true, fields: [] }
 
 export const UnplugShape: RecordShape = {
@@ -363,7 +369,7 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:52)
+ * (spec/cluster/models/abstract-ring.mu:54)
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
@@ -388,9 +394,14 @@ export interface RoomState {
   readonly present: SortedSet<NodeId>
   /** The members that have not sent `Ready` for their ring. */
   readonly unready: SortedSet<NodeId>
+  /** For each sender, the messages that its last ring had not ordered. */
+  readonly carried: SortedMap<NodeId, List<CibWord>>
   readonly torn: SortedSet<NodeId>
   readonly straddled: boolean
   readonly bootsAlone: boolean
+  readonly bootsTogether: boolean
+  /** The daemons that have started, and have no ring yet. */
+  readonly gathering: SortedSet<NodeId>
   /** Machines that are losing their power, and the fencers that wait for it. */
   readonly switched: SortedMap<NodeId, SortedSet<NodeId>>
   readonly off: SortedSet<NodeId>
@@ -411,9 +422,12 @@ function freshOfRoom(): RoomState {
     dying: emptySet<NodeId>(),
     present: emptySet<NodeId>(),
     unready: emptySet<NodeId>(),
+    carried: emptyMap<NodeId, List<CibWord>>(),
     torn: emptySet<NodeId>(),
     straddled: false,
     bootsAlone: false,
+    bootsTogether: false,
+    gathering: emptySet<NodeId>(),
     switched: emptyMap<NodeId, SortedSet<NodeId>>(),
     off: emptySet<NodeId>(),
     boots: emptyMap<NodeId, number>(),
@@ -430,9 +444,12 @@ function copyOfRoom(state: RoomState): Open<RoomState> {
     dying: state.dying,
     present: state.present,
     unready: state.unready,
+    carried: state.carried,
     torn: state.torn,
     straddled: state.straddled,
     bootsAlone: state.bootsAlone,
+    bootsTogether: state.bootsTogether,
+    gathering: state.gathering,
     switched: state.switched,
     off: state.off,
     boots: state.boots,
@@ -451,6 +468,7 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .with('Straddle', () => (x, { body }) => onStraddle(x, body as Straddle))
     .with('LoseToken', () => (x, { body }) => onLoseToken(x, body as LoseToken))
     .with('BootAlone', () => x => onBootAlone(x))
+    .with('BootTogether', () => x => onBootTogether(x))
     .with('Mend', () => x => onMend(x))
     .with('KillAll', () => x => onKillAll(x))
     .with('Switch', () => (x, { body, from }) => onSwitch(x, body as Switch, from))
@@ -460,171 +478,195 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:87 */
+/** spec/cluster/models/abstract-ring.mu:94 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
-  if (x.asked(17, has(state.off, peer))) {
-    state.off = x.wrote(18, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(19, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '90:22')))
+  if (x.asked(18, has(state.off, peer))) {
+    state.off = x.wrote(19, without(state.off, setOf<NodeId>([peer])))
+    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '97:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
-  if (x.asked(20, has(config.outside, peer))) {
-    state.present = x.wrote(21, union(state.present, setOf<NodeId>([peer])))
-  } else if (x.asked(22, state.bootsAlone)) {
-    state.bootsAlone = x.wrote(23, false)
+  if (x.asked(21, has(config.outside, peer))) {
+    state.present = x.wrote(22, union(state.present, setOf<NodeId>([peer])))
+  } else if (x.asked(23, state.bootsAlone)) {
+    state.bootsAlone = x.wrote(24, false)
     x.emit(ContactLost$({ kind: 'ContactLost', machines: union(keysOf(state.rings), setOf<NodeId>([peer])) }))
     form(x, setOf<NodeId>([peer]))
+  } else if (x.asked(25, state.bootsTogether)) {
+    state.bootsTogether = x.wrote(26, false)
+    state.gathering = x.wrote(27, union(state.gathering, setOf<NodeId>([peer])))
   } else {
-    form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
+    form(x, union(union(keysOf(state.rings), state.gathering), setOf<NodeId>([peer])))
+    state.gathering = x.wrote(28, emptySet<NodeId>())
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:104 */
+/** spec/cluster/models/abstract-ring.mu:115 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
-  state.dying = x.wrote(24, without(state.dying, setOf<NodeId>([peer])))
-  state.present = x.wrote(25, without(state.present, setOf<NodeId>([peer])))
-  if (x.asked(26, has(keysOf(state.switched), peer))) {
+  state.dying = x.wrote(29, without(state.dying, setOf<NodeId>([peer])))
+  state.present = x.wrote(30, without(state.present, setOf<NodeId>([peer])))
+  state.gathering = x.wrote(31, without(state.gathering, setOf<NodeId>([peer])))
+  if (x.asked(32, has(keysOf(state.switched), peer))) {
     powerOff(x, peer)
   }
-  if (x.asked(27, has(keysOf(state.rings), peer))) {
+  if (x.asked(33, has(keysOf(state.rings), peer))) {
     withoutOfRoom(x, peer)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:110 */
+/** spec/cluster/models/abstract-ring.mu:122 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:111 */
+/** spec/cluster/models/abstract-ring.mu:123 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
-  state.torn = x.wrote(28, setOf<NodeId>([alone]))
+  state.torn = x.wrote(34, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:112 */
+/** spec/cluster/models/abstract-ring.mu:124 */
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
-  state.torn = x.wrote(29, setOf<NodeId>([alone]))
-  state.straddled = x.wrote(30, true)
+  state.torn = x.wrote(35, setOf<NodeId>([alone]))
+  state.straddled = x.wrote(36, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:116 */
+/** spec/cluster/models/abstract-ring.mu:128 */
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
-  if (x.asked(31, has(keysOf(state.rings), node))) {
+  if (x.asked(37, has(keysOf(state.rings), node))) {
     form(x, peersOf(x, node))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:119 */
+/** spec/cluster/models/abstract-ring.mu:131 */
 function onBootAlone(x: RoomWork): void {
   const { state } = x
-  state.bootsAlone = x.wrote(32, true)
+  state.bootsAlone = x.wrote(38, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:120 */
+/** spec/cluster/models/abstract-ring.mu:132 */
+function onBootTogether(x: RoomWork): void {
+  const { state } = x
+  state.bootsTogether = x.wrote(39, true)
+}
+
+/** spec/cluster/models/abstract-ring.mu:133 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
   if (!x.asked(
-    33,
+    40,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '121:38'), valueAt(state.rings, b, '121:50'))
+        b => !same(valueAt(state.rings, a, '134:38'), valueAt(state.rings, b, '134:50'))
       )
     ),
-  )) return x.refuse(33)
+  )) return x.refuse(40)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:124 */
+/** spec/cluster/models/abstract-ring.mu:137 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
   if (!x.asked(
-    34,
+    41,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '125:38'), valueAt(state.rings, b, '125:50'))
+        b => same(valueAt(state.rings, a, '138:38'), valueAt(state.rings, b, '138:50'))
       )
     ),
-  )) return x.refuse(34)
+  )) return x.refuse(41)
   x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
-  state.dying = x.wrote(35, keysOf(state.rings))
-  state.rings = x.wrote(36, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(37, emptyMap<NodeId, List<CibWord>>())
-  state.unready = x.wrote(38, emptySet<NodeId>())
+  state.dying = x.wrote(42, keysOf(state.rings))
+  state.rings = x.wrote(43, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(44, emptyMap<NodeId, List<CibWord>>())
+  state.unready = x.wrote(45, emptySet<NodeId>())
+  state.carried = x.wrote(46, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:133 */
+/** spec/cluster/models/abstract-ring.mu:147 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:134 */
+/** spec/cluster/models/abstract-ring.mu:148 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:184 */
+/** spec/cluster/models/abstract-ring.mu:195 */
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
-  if (!x.asked(39, same(get(state.rings, peer), ring))) return x.refuse(39)
-  state.unready = x.wrote(40, without(state.unready, setOf<NodeId>([peer])))
-  if (x.asked(41, !meets(state.unready, peersOf(x, peer)))) {
-    x.send(Synced$({ kind: 'Synced', members: peersOf(x, peer) }), peersOf(x, peer))
+  if (!x.asked(47, same(get(state.rings, peer), ring))) return x.refuse(47)
+  state.unready = x.wrote(48, without(state.unready, setOf<NodeId>([peer])))
+  const view = peersOf(x, peer)
+  if (!x.asked(49, !meets(state.unready, view))) return x.refuse(49) // other members are not ready
+  x.send(Synced$({ kind: 'Synced', members: view }), view)
+  let words: List<Said> = List.of<Said>()
+  for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
+    words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n }))))
   }
+  if (x.asked(50, size(words) !== 0)) {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
+  }
+  state.carried = x.wrote(51, dropKeys(state.carried, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:190 */
+/** spec/cluster/models/abstract-ring.mu:209 */
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(42, has(keysOf(state.rings), peer))) return x.refuse(42) // its daemon is being killed
+  if (!x.asked(52, has(keysOf(state.rings), peer))) return x.refuse(52) // its daemon is being killed
+  if (x.asked(53, has(state.unready, peer))) {
+    state.carried = x.wrote(54, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
+    return
+  }
   const view = peersOf(x, peer)
-  state.rounds = x.wrote(43, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
+  state.rounds = x.wrote(55, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
-  for (let turn = 0; x.asked(44, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '195:5')
+  for (let turn = 0; x.asked(56, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '218:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '197:45'), 0, '197:45'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '220:45'), 0, '220:45'), from: n })),
       ),
     )
     state.rounds = x.wrote(
-      45,
+      57,
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '198:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '198:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '221:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '221:46'), 1)] as const
           ),
         ),
       ),
     )
   }
-  if (!x.asked(46, size(words) !== 0)) return x.refuse(46) // the round is not complete
-  if (x.asked(47, has(state.torn, peer))) {
+  if (!x.asked(58, size(words) !== 0)) return x.refuse(58) // the round is not complete
+  if (x.asked(59, has(state.torn, peer))) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
-    if (x.asked(48, state.straddled)) {
+    if (x.asked(60, state.straddled)) {
       x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
     }
-    state.torn = x.wrote(49, emptySet<NodeId>())
-    state.straddled = x.wrote(50, false)
+    state.torn = x.wrote(61, emptySet<NodeId>())
+    state.straddled = x.wrote(62, false)
     part(x, peer)
   } else {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:139 */
+/** spec/cluster/models/abstract-ring.mu:153 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -644,16 +686,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:151 */
+/** spec/cluster/models/abstract-ring.mu:165 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '154:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '168:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:158 */
+/** spec/cluster/models/abstract-ring.mu:172 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -663,49 +705,46 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:164 */
+/** spec/cluster/models/abstract-ring.mu:178 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
   state.rings = x.wrote(8, dropKeys(state.rings, setOf<NodeId>([node])))
   state.rounds = x.wrote(9, dropKeys(state.rounds, setOf<NodeId>([node])))
   state.unready = x.wrote(10, without(state.unready, setOf<NodeId>([node])))
-  if (x.asked(11, size(others) !== 0)) {
+  state.carried = x.wrote(11, dropKeys(state.carried, setOf<NodeId>([node])))
+  if (x.asked(12, size(others) !== 0)) {
     form(x, others)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:171 */
+/** spec/cluster/models/abstract-ring.mu:186 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(12, int(state.highest + 1, '172:16'))
-  const ring = Ring$({ rep: min(view, '173:26'), seq: state.highest })
+  state.highest = x.wrote(13, int(state.highest + 1, '187:16'))
+  const ring = Ring$({ rep: min(view, '188:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
-  state.rings = x.wrote(13, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
-  state.unready = x.wrote(14, union(state.unready, view))
-  let words: List<Said> = List.of<Said>()
+  state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
+  state.unready = x.wrote(15, union(state.unready, view))
   for (const [n2, queue] of pairs(keepKeys(state.rounds, view))) {
-    words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n2 }))))
+    state.carried = x.wrote(16, put(state.carried, n2, concat(get(state.carried, n2) ?? List.of<CibWord>(), queue)))
   }
-  if (x.asked(15, size(words) !== 0)) {
-    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
-  }
-  state.rounds = x.wrote(16, dropKeys(state.rounds, view))
+  state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:85 */
+/** spec/cluster/models/abstract-ring.mu:92 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '85:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '92:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:211 */
+/** spec/cluster/models/abstract-ring.mu:234 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(
-      ([n, queue]) => has(state.unready, n) || !isRound(itemAt(queue, 0, '212:84'))
-    ).map(([n, queue]) => n),
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '235:68'))).map(
+      ([n, queue]) => n
+    ),
   )
   return size(free) === 0 && subset(view, keysOf(state.rounds)) ? view : free
 }
@@ -721,57 +760,69 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 141, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 142, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 145, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 146, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 147, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 152, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 155, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 159, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 166, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 167, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 168, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'if', file, line: 169, column: 8, text: 'others != {}' },
-  /* 12 */ { kind: 'assign', file, line: 172, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 13 */ { kind: 'assign', file, line: 175, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 14 */ { kind: 'assign', file, line: 176, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 15 */ { kind: 'if', file, line: 181, column: 8, text: 'words != []' },
-  /* 16 */ { kind: 'assign', file, line: 182, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 17 */ { kind: 'if', file, line: 88, column: 8, text: 'peer in off' },
-  /* 18 */ { kind: 'assign', file, line: 89, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 19 */ { kind: 'assign', file, line: 90, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 20 */ { kind: 'if', file, line: 94, column: 8, text: 'peer in config.outside' },
-  /* 21 */ { kind: 'assign', file, line: 95, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 22 */ { kind: 'if', file, line: 96, column: 15, text: 'bootsAlone' },
-  /* 23 */ { kind: 'assign', file, line: 97, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 24 */ { kind: 'assign', file, line: 105, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 25 */ { kind: 'assign', file, line: 106, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 26 */ { kind: 'if', file, line: 107, column: 8, text: 'peer in keys(switched)' },
-  /* 27 */ { kind: 'if', file, line: 108, column: 8, text: 'peer in keys(rings)' },
-  /* 28 */ { kind: 'assign', file, line: 111, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 29 */ { kind: 'assign', file, line: 113, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 30 */ { kind: 'assign', file, line: 114, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 31 */ { kind: 'if', file, line: 117, column: 8, text: 'node in keys(rings)' },
-  /* 32 */ { kind: 'assign', file, line: 119, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 33 */ { kind: 'when', file, line: 121, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 34 */ { kind: 'when', file, line: 125, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 35 */ { kind: 'assign', file, line: 128, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 36 */ { kind: 'assign', file, line: 129, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 37 */ { kind: 'assign', file, line: 130, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 38 */ { kind: 'assign', file, line: 131, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 39 */ { kind: 'when', file, line: 185, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 40 */ { kind: 'assign', file, line: 186, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 41 */ { kind: 'if', file, line: 187, column: 8, text: 'not unready meets peersOf(peer)' },
-  /* 42 */ { kind: 'when', file, line: 191, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 43 */ { kind: 'assign', file, line: 193, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 44 */ { kind: 'while', file, line: 195, column: 11, text: 'due(view) != {}' },
-  /* 45 */ { kind: 'assign', file, line: 198, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 46 */ { kind: 'when', file, line: 200, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 47 */ { kind: 'if', file, line: 201, column: 8, text: 'peer in torn' },
-  /* 48 */ { kind: 'if', file, line: 203, column: 10, text: 'straddled' },
-  /* 49 */ { kind: 'assign', file, line: 204, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 50 */ { kind: 'assign', file, line: 205, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 155, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 156, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 159, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 160, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 161, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 169, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 173, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 180, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 181, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 182, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 183, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 184, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 187, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'assign', file, line: 190, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 15 */ { kind: 'assign', file, line: 191, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 16 */ { kind: 'assign', file, line: 192, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 17 */ { kind: 'assign', file, line: 193, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 18 */ { kind: 'if', file, line: 95, column: 8, text: 'peer in off' },
+  /* 19 */ { kind: 'assign', file, line: 96, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 20 */ { kind: 'assign', file, line: 97, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 21 */ { kind: 'if', file, line: 101, column: 8, text: 'peer in config.outside' },
+  /* 22 */ { kind: 'assign', file, line: 102, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 23 */ { kind: 'if', file, line: 103, column: 15, text: 'bootsAlone' },
+  /* 24 */ { kind: 'assign', file, line: 104, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 25 */ { kind: 'if', file, line: 107, column: 15, text: 'bootsTogether' },
+  /* 26 */ { kind: 'assign', file, line: 108, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 27 */ { kind: 'assign', file, line: 109, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 28 */ { kind: 'assign', file, line: 112, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 29 */ { kind: 'assign', file, line: 116, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 30 */ { kind: 'assign', file, line: 117, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 31 */ { kind: 'assign', file, line: 118, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 32 */ { kind: 'if', file, line: 119, column: 8, text: 'peer in keys(switched)' },
+  /* 33 */ { kind: 'if', file, line: 120, column: 8, text: 'peer in keys(rings)' },
+  /* 34 */ { kind: 'assign', file, line: 123, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 35 */ { kind: 'assign', file, line: 125, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 36 */ { kind: 'assign', file, line: 126, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 37 */ { kind: 'if', file, line: 129, column: 8, text: 'node in keys(rings)' },
+  /* 38 */ { kind: 'assign', file, line: 131, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 39 */ { kind: 'assign', file, line: 132, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 40 */ { kind: 'when', file, line: 134, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 41 */ { kind: 'when', file, line: 138, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 42 */ { kind: 'assign', file, line: 141, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 43 */ { kind: 'assign', file, line: 142, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 44 */ { kind: 'assign', file, line: 143, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 45 */ { kind: 'assign', file, line: 144, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 46 */ { kind: 'assign', file, line: 145, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 47 */ { kind: 'when', file, line: 196, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 48 */ { kind: 'assign', file, line: 197, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 49 */ { kind: 'when', file, line: 199, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 50 */ { kind: 'if', file, line: 205, column: 8, text: 'words != []' },
+  /* 51 */ { kind: 'assign', file, line: 206, column: 5, text: 'carried := carried - view', field: 'carried' },
+  /* 52 */ { kind: 'when', file, line: 210, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 53 */ { kind: 'if', file, line: 211, column: 8, text: 'peer in unready' },
+  /* 54 */ { kind: 'assign', file, line: 212, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
+  /* 55 */ { kind: 'assign', file, line: 216, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 56 */ { kind: 'while', file, line: 218, column: 11, text: 'due(view) != {}' },
+  /* 57 */ { kind: 'assign', file, line: 221, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 58 */ { kind: 'when', file, line: 223, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 59 */ { kind: 'if', file, line: 224, column: 8, text: 'peer in torn' },
+  /* 60 */ { kind: 'if', file, line: 226, column: 10, text: 'straddled' },
+  /* 61 */ { kind: 'assign', file, line: 227, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 62 */ { kind: 'assign', file, line: 228, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -786,9 +837,16 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     { name: 'dying', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'present', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unready', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'carried',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: CibWordShape } },
+      durable: false,
+    },
     { name: 'torn', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'straddled', shape: { kind: 'bool' }, durable: false },
     { name: 'bootsAlone', shape: { kind: 'bool' }, durable: false },
+    { name: 'bootsTogether', shape: { kind: 'bool' }, durable: false },
+    { name: 'gathering', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     {
       name: 'switched',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
@@ -804,17 +862,17 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:60)
+ * (spec/cluster/models/abstract-ring.mu:62)
  */
 export const Room: Machine<RoomConfig, RoomState, {
-  hears: Gone | Part | Tear | Straddle | LoseToken | BootAlone | Mend | KillAll | Unplug,
+  hears: Gone | Part | Tear | Straddle | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn,
-  messages: Here | Switch | Ready | Carry | KillDaemon | Switched | Formed | Ordered | Welcome | Synced,
+  messages: Here | Switch | Ready | Carry | KillDaemon | Switched | Formed | Welcome | Synced | Ordered,
 }> = {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: 'f7f9dcffce7fc8c3598e192845259aa8f3c69f91e8321e8bc9275b5be6d25ab6',
+  hash: 'f4fd106e25b3a8bcb34cb5430cc633751559962b1148ef322faf6703a335efe3',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -827,11 +885,12 @@ export const Room: Machine<RoomConfig, RoomState, {
     StraddleShape,
     LoseTokenShape,
     BootAloneShape,
+    BootTogetherShape,
     MendShape,
     KillAllShape,
     UnplugShape,
   ],
-  sends: [KillDaemonShape, SwitchedShape, FormedShape, OrderedShape, WelcomeShape, SyncedShape],
+  sends: [KillDaemonShape, SwitchedShape, FormedShape, WelcomeShape, SyncedShape, OrderedShape],
   emits: [PoweredOffShape, ContactLostShape, PoweredOnShape],
   sites: sitesOfRoom,
   rules: rulesOfRoom,
@@ -912,26 +971,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:240 */
+/** spec/cluster/models/abstract-ring.mu:263 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:241 */
+/** spec/cluster/models/abstract-ring.mu:264 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:245 */
+/** spec/cluster/models/abstract-ring.mu:268 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:246 */
+/** spec/cluster/models/abstract-ring.mu:269 */
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // the input is for an earlier incarnation
@@ -943,7 +1002,7 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:251 */
+/** spec/cluster/models/abstract-ring.mu:274 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, self, state } = x
   if (!x.asked(4, state.welcomed)) return x.refuse(4) // the input is for an earlier incarnation
@@ -956,7 +1015,7 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:259 */
+/** spec/cluster/models/abstract-ring.mu:282 */
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
   if (!x.asked(7, state.welcomed)) return x.refuse(7) // the input is for an earlier incarnation
@@ -968,18 +1027,18 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '268:17') - 1, '268:17'),
+    expected: int(int(2 * config.quorum, '291:17') - 1, '291:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:273 */
+/** spec/cluster/models/abstract-ring.mu:296 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:274 */
+/** spec/cluster/models/abstract-ring.mu:297 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(9, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -998,13 +1057,13 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:285 */
+/** spec/cluster/models/abstract-ring.mu:308 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:286 */
+/** spec/cluster/models/abstract-ring.mu:309 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(11, state.welcomed)) return x.refuse(11) // the input is for an earlier incarnation
@@ -1015,17 +1074,17 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:294 */
+/** spec/cluster/models/abstract-ring.mu:317 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:296 */
+/** spec/cluster/models/abstract-ring.mu:319 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:297 */
+/** spec/cluster/models/abstract-ring.mu:320 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
   if (x.asked(13, state.welcomed)) {
@@ -1034,12 +1093,12 @@ function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:301 */
+/** spec/cluster/models/abstract-ring.mu:324 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:302 */
+/** spec/cluster/models/abstract-ring.mu:325 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -1067,20 +1126,20 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 303, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 242, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 247, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 3 */ { kind: 'if', file, line: 248, column: 8, text: 'transitional' },
-  /* 4 */ { kind: 'when', file, line: 252, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 5 */ { kind: 'assign', file, line: 254, column: 5, text: 'current := ring', field: 'current' },
-  /* 6 */ { kind: 'if', file, line: 257, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'when', file, line: 260, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 8 */ { kind: 'assign', file, line: 262, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 9 */ { kind: 'if', file, line: 275, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 10 */ { kind: 'if', file, line: 276, column: 10, text: 'config.lagging' },
-  /* 11 */ { kind: 'when', file, line: 287, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 12 */ { kind: 'if', file, line: 288, column: 8, text: 'config.slow' },
-  /* 13 */ { kind: 'if', file, line: 298, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'when', file, line: 326, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 265, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 270, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 3 */ { kind: 'if', file, line: 271, column: 8, text: 'transitional' },
+  /* 4 */ { kind: 'when', file, line: 275, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 5 */ { kind: 'assign', file, line: 277, column: 5, text: 'current := ring', field: 'current' },
+  /* 6 */ { kind: 'if', file, line: 280, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'when', file, line: 283, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 8 */ { kind: 'assign', file, line: 285, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 9 */ { kind: 'if', file, line: 298, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 10 */ { kind: 'if', file, line: 299, column: 10, text: 'config.lagging' },
+  /* 11 */ { kind: 'when', file, line: 310, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 12 */ { kind: 'if', file, line: 311, column: 8, text: 'config.slow' },
+  /* 13 */ { kind: 'if', file, line: 321, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1094,7 +1153,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:218) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:241) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
   emits: Dark
@@ -1113,7 +1172,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: 'a0af51fc0d7c2274b88aadd66bbb607676179d7fa0cd87aa7c209091800c2fa6',
+  hash: 'b8849ac29acbc6ae18b62e3ffa15471bd6d4fcf96bc294c5f3e180702500564f',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,

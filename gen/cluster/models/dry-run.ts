@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '6c430102f6d02a7ed35f5dfcdee86853d3ed652af32c25cbea003993c5a8094b',
+  hash: 'e7135277b9ae390bd0c8ccf1a08002f6ddd896824b1763f60a0325c7f2308be0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'ee96bfe3fc4a2e4e8bcf2b54df5f83d830710ecd1084d4bc14e2f1b4d3dbd349',
+  hash: '5b6a6ecbc58115e09ea7a113f115ce3e3535da824058175f97b732850cc8be5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

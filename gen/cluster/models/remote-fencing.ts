@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '340fc7f9b9e25c42231d807df574eb14f440fa6184808c361ff19fbcbd5206ca',
+  hash: '775aaf7d07650bce50f99bb45a69d5acb63cb24c8088026a7fda4b937658631d',
   config: settings.fields,
   phases: [],
   state: rules.state,

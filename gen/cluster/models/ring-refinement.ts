@@ -89,10 +89,6 @@ export interface OnlookerState {
   readonly uttered: boolean
   /** A message was delivered on a later ring than the one on which it was sent. */
   readonly carried: boolean
-  /**
-   * The same, as of the last synchronisation. Totem may install a ring and deliver such a message in one step, and `Room` takes two.
-   */
-  readonly carriedBeforeSync: boolean
   /** The latest ring has the members of the one before. */
   readonly repeated: boolean
   readonly armed: SortedSet<Named>
@@ -111,7 +107,6 @@ function fresh({ self }: OnlookerGiven): OnlookerState {
     syncing: false,
     uttered: false,
     carried: false,
-    carriedBeforeSync: false,
     repeated: false,
     armed: emptySet(),
   }
@@ -126,7 +121,6 @@ function copy(state: OnlookerState): Open<OnlookerState> {
     syncing: state.syncing,
     uttered: state.uttered,
     carried: state.carried,
-    carriedBeforeSync: state.carriedBeforeSync,
     repeated: state.repeated,
     armed: state.armed,
   }
@@ -144,7 +138,7 @@ function react(name: string): Reaction<OnlookerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ring-refinement.mu:39 */
+/** spec/cluster/models/ring-refinement.mu:37 */
 function onUtter(x: OnlookerWork): void {
   const { state } = x
   // each node sends one message, on a synchronised ring of both
@@ -153,7 +147,7 @@ function onUtter(x: OnlookerWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:45 */
+/** spec/cluster/models/ring-refinement.mu:43 */
 function onRegular(x: OnlookerWork, { members }: Regular): void {
   const { state } = x
   state.syncing = x.wrote(5, true)
@@ -161,13 +155,13 @@ function onRegular(x: OnlookerWork, { members }: Regular): void {
   state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:50 */
+/** spec/cluster/models/ring-refinement.mu:48 */
 function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
   const { state } = x
   see(x, alter(state.latest, { quorate }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:51 */
+/** spec/cluster/models/ring-refinement.mu:49 */
 function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
@@ -177,16 +171,15 @@ function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): vo
   }
 }
 
-/** spec/cluster/models/ring-refinement.mu:58 */
+/** spec/cluster/models/ring-refinement.mu:56 */
 function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   state.ring = x.wrote(10, done2)
   state.syncing = x.wrote(11, false)
-  state.carriedBeforeSync = x.wrote(12, state.carried)
   see(x, state.latest)
 }
 
-/** spec/cluster/models/ring-refinement.mu:64 */
+/** spec/cluster/models/ring-refinement.mu:61 */
 function see(x: OnlookerWork, now: Seen): void {
   const { state } = x
   state.latest = x.wrote(0, now)
@@ -195,14 +188,9 @@ function see(x: OnlookerWork, now: Seen): void {
   }
 }
 
-/** Everything that the controller can observe of the ring. (spec/cluster/models/ring-refinement.mu:38) */
+/** Everything that the controller can observe of the ring. (spec/cluster/models/ring-refinement.mu:36) */
 function observed({ state }: OnlookerReading): Observed {
-  return Observed$({
-    latest: state.latest,
-    syncing: state.syncing,
-    carried: state.carriedBeforeSync,
-    repeated: state.repeated,
-  })
+  return Observed$({ latest: state.latest, syncing: state.syncing, carried: state.carried, repeated: state.repeated })
 }
 
 const settings: Settings<OnlookerConfig> = {
@@ -212,19 +200,18 @@ const settings: Settings<OnlookerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 65, column: 5, text: 'latest := now', field: 'latest' },
-  /* 1 */ { kind: 'if', file, line: 66, column: 8, text: 'not syncing' },
-  /* 2 */ { kind: 'assign', file, line: 66, column: 22, text: 'synced := now', field: 'synced' },
-  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
-  /* 4 */ { kind: 'assign', file, line: 42, column: 5, text: 'uttered := true', field: 'uttered' },
-  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 6 */ { kind: 'assign', file, line: 47, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
-  /* 7 */ { kind: 'assign', file, line: 48, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
-  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
-  /* 9 */ { kind: 'assign', file, line: 55, column: 7, text: 'carried := true', field: 'carried' },
-  /* 10 */ { kind: 'assign', file, line: 59, column: 5, text: 'ring := done', field: 'ring' },
-  /* 11 */ { kind: 'assign', file, line: 60, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 12 */ { kind: 'assign', file, line: 61, column: 5, text: 'carriedBeforeSync := carried', field: 'carriedBeforeSync' },
+  /* 0 */ { kind: 'assign', file, line: 62, column: 5, text: 'latest := now', field: 'latest' },
+  /* 1 */ { kind: 'if', file, line: 63, column: 8, text: 'not syncing' },
+  /* 2 */ { kind: 'assign', file, line: 63, column: 22, text: 'synced := now', field: 'synced' },
+  /* 3 */ { kind: 'when', file, line: 38, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
+  /* 4 */ { kind: 'assign', file, line: 40, column: 5, text: 'uttered := true', field: 'uttered' },
+  /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 6 */ { kind: 'assign', file, line: 45, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
+  /* 7 */ { kind: 'assign', file, line: 46, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
+  /* 8 */ { kind: 'if', file, line: 50, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
+  /* 9 */ { kind: 'assign', file, line: 53, column: 7, text: 'carried := true', field: 'carried' },
+  /* 10 */ { kind: 'assign', file, line: 57, column: 5, text: 'ring := done', field: 'ring' },
+  /* 11 */ { kind: 'assign', file, line: 58, column: 5, text: 'syncing := false', field: 'syncing' },
 ]
 
 const rules: Rules<OnlookerConfig, OnlookerState> = {
@@ -235,7 +222,6 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
     { name: 'syncing', shape: { kind: 'bool' }, durable: false },
     { name: 'uttered', shape: { kind: 'bool' }, durable: false },
     { name: 'carried', shape: { kind: 'bool' }, durable: false },
-    { name: 'carriedBeforeSync', shape: { kind: 'bool' }, durable: false },
     { name: 'repeated', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -255,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'aa16cb10e157b28643e98108507a808ddb6f71a2406c01820da2f5dde429182b',
+  hash: '1898a0be203ef62cb883d23e43f5d700169d5c27538c5b6e9de93ac5d0010df0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'd4c78e42aa22e2666c91ddab56a31047bc242d8e91f808a16857a805548faff1',
+  hash: '661bbc56152150f5df60fb4b77967b43a2f65d1509c88a6ee98751243bfd3f15',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '2a6411f021c0474bb50a75a7ca807afe3831ec2fea1b20a8605915cf105427bd',
+  hash: '01921149f078728d7c71f4c1a43f8956a9e2778043c411ae1eb4a90a686ecd51',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'cff68e4da0b1c1e9aa966b671041ccc4bd3ab2cbe086c83ce31c54f01352df1b',
+  hash: 'af71c3b71460830f1d971279f3d4969b2f2e862bcb11ff0d977a26731b331e6c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,7 @@
 /// `cluster/models/ring-refinement` checks that EVS and votequorum refine it.
 ///
 /// A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
-/// every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered in between.
+/// every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered after that.
 
 use totem/types: Ring, SyncDone, Regular, Transitional
 use votequorum/messages: QuorumChanged
@@ -36,12 +36,14 @@ signal DaemonExited as "Dark"
 
 /// Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
 /// the others do receive that message, in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
-/// `BootAlone`: the next daemon to start forms a ring of its own. `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
+/// `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
+/// `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
 signal Part(alone: Node)
 signal Tear(alone: Node)
 signal Straddle(alone: Node)
 signal LoseToken(node: Node)
 signal BootAlone
+signal BootTogether
 signal Mend
 signal Unplug(node: Node)
 signal KillAll
@@ -74,9 +76,14 @@ machine Room {
     present: set<Node> = {}
     /// The members that have not sent `Ready` for their ring.
     unready: set<Node> = {}
+    /// For each sender, the messages that its last ring had not ordered.
+    carried: map<Node, list<ControllerMessage>> = {}
     torn: set<Node> = {}
     straddled: bool = false
     bootsAlone: bool = false
+    bootsTogether: bool = false
+    /// The daemons that have started, and have no ring yet.
+    gathering: set<Node> = {}
     /// Machines that are losing their power, and the fencers that wait for it.
     switched: map<Node, set<Node>> = {}
     off: set<Node> = {}
@@ -97,13 +104,18 @@ machine Room {
       bootsAlone := false
       emit ContactLost(machines: keys(rings) + { peer })
       form({ peer })
+    } else if bootsTogether {
+      bootsTogether := false
+      gathering := gathering + { peer }
     } else {
-      form(keys(rings) + { peer })
+      form(keys(rings) + gathering + { peer })
+      gathering := {}
     }
   }
   on Gone(peer) {
     dying := dying - { peer }
     present := present - { peer }
+    gathering := gathering - { peer }
     if peer in keys(switched) { powerOff(peer) }
     if peer in keys(rings) { without(peer) }
   }
@@ -117,6 +129,7 @@ machine Room {
     if node in keys(rings) { form(peersOf(node)) }
   }
   on BootAlone { bootsAlone := true }
+  on BootTogether { bootsTogether := true }
   on Mend {
     when exists a, b in keys(rings): rings[a] != rings[b] else "the network is not partitioned"
     form(keys(rings))
@@ -129,6 +142,7 @@ machine Room {
     rings := {}
     rounds := {}
     unready := {}
+    carried := {}
   }
   on Switch(node) from peer { switch(node, { peer }) }
   on Unplug(node) {
@@ -166,6 +180,7 @@ machine Room {
     rings := rings - { node }
     rounds := rounds - { node }
     unready := unready - { node }
+    carried := carried - { node }
     if others != {} { form(others) }
   }
   routine form(view: set<Node>) {
@@ -174,21 +189,29 @@ machine Room {
     send Formed(ring, members: view) to view
     rings := rings + { n: ring for n in view }
     unready := unready + view
-    var words: list<OrderedMessage> = []
-    for n, queue in rounds & view {
-      words := words + [OrderedMessage(msg: msg, from: n) for msg in queue]
-    }
-    if words != [] { send Ordered(words) to view }
+    for n, queue in rounds & view { carried[n] := (get(carried, n) ?? []) + queue }
     rounds := rounds - view
   }
   on Ready(ring) from peer {
     when get(rings, peer) == Some(ring) else "the next ring has interrupted the synchronisation"
     unready := unready - { peer }
-    if not unready meets peersOf(peer) { send Synced(members: peersOf(peer)) to peersOf(peer) }
+    let view = peersOf(peer)
+    when not unready meets view else "other members are not ready"
+    send Synced(members: view) to view
+    var words: list<OrderedMessage> = []
+    for n, queue in carried & view {
+      words := words + [OrderedMessage(msg: msg, from: n) for msg in queue]
+    }
+    if words != [] { send Ordered(words) to view }
+    carried := carried - view
   }
 
   on Carry(msg) from peer {
     when peer in keys(rings) else "its daemon is being killed"
+    if peer in unready {
+      carried[peer] := append(get(carried, peer) ?? [], msg)
+      return
+    }
     let view = peersOf(peer)
     rounds[peer] := append(get(rounds, peer) ?? [], msg)
     var words: list<OrderedMessage> = []
@@ -209,7 +232,7 @@ machine Room {
     }
   }
   fn due(view: set<Node>): set<Node> {
-    let free = { n for n, queue in rounds & view where n in unready or not isRound(queue[0]) }
+    let free = { n for n, queue in rounds & view where not isRound(queue[0]) }
     return if free == {} and view subset keys(rounds) then view else free
   }
 }

@@ -66,11 +66,17 @@ model PairFaults of ClusterGuarantees {
   expect holds, distinct 53_982
 }
 
-/// A pair undergoes any three of these, or of the faults of the ring itself.
+/// A pair undergoes any three of them.
 model PairThreeFaults of PairFaults {
+  world { faults <= 3 }
+  expect holds
+}
+
+/// A pair undergoes any four, and may lose its token as well.
+model PairFourFaults of PairFaults {
   world {
     operator LoseToken(node in { 1 }) at room <= 1
-    faults <= 3
+    faults <= 4
   }
   expect holds
 }
@@ -89,6 +95,12 @@ model ClusterFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
+  expect holds
+}
+
+/// Three nodes undergo any three.
+model ClusterThreeFaults of ClusterFaults {
+  world { faults <= 3 }
   expect holds
 }
 

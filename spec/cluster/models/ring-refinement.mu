@@ -8,7 +8,7 @@ use votequorum/votequorum: Votequorum
 use votequorum/messages: QuorumChanged
 use cluster/messages: Announce, Announced
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone, BootTogether
 
 signal SendOneMessage as "Utter"
 
@@ -29,13 +29,11 @@ machine Onlooker {
     uttered: bool = false
     /// A message was delivered on a later ring than the one on which it was sent.
     carried: bool = false
-    /// The same, as of the last synchronisation. Totem may install a ring and deliver such a message in one step, and `Room` takes two.
-    carriedBeforeSync: bool = false
     /// The latest ring has the members of the one before.
     repeated: bool = false
   }
   /// Everything that the controller can observe of the ring.
-  fn observed(): Observed = Observed(latest: latest, syncing: syncing, carried: carriedBeforeSync, repeated: repeated)
+  fn observed(): Observed = Observed(latest: latest, syncing: syncing, carried: carried, repeated: repeated)
   on SendOneMessage {
     when not uttered and not syncing and size(synced.members) == 2
       else "each node sends one message, on a synchronised ring of both"
@@ -58,7 +56,6 @@ machine Onlooker {
   on SyncDone(ring: done) {
     ring := done
     syncing := false
-    carriedBeforeSync := carried
     see(latest)
   }
   routine see(now: Seen) {
@@ -85,10 +82,15 @@ model RoomBoots {
     operator Mend at room <= 1
     operator LoseToken(node in { 1, 2 }) at room <= 1
     operator BootAlone at room <= 1
+    operator BootTogether at room <= 1
     crashes <= 1
   }
 }
 model RoomOfTwo of RoomBoots {
+  world {
+    operator BootAlone at room <= 0
+    operator BootTogether at room <= 0
+  }
   begins formed: forall n in members: whole(n)
 }
 

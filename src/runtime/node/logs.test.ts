@@ -34,7 +34,7 @@ function planned(...results: readonly (readonly [Job, number])[]): object {
   )
   const nodes = List.of(asOnline(alpha, emptyHistory), asOnline(beta, own))
   const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes }) as Cib)
-  return { kind: 'Planned', transition, host: 0, cluster }
+  return { kind: 'Planned', transition, host: 0, cluster, deferred: setOf([]) }
 }
 
 const started = [job('web', 'start'), 0] as const

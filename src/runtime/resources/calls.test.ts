@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
-import { emptyHistory, type Job, withAgentResult } from '../../../gen/cluster/outcomes.ts'
+import { emptyHistory, type Job, withAgentResult, withPendingOperation } from '../../../gen/cluster/outcomes.ts'
 import { asOnline } from '../../../gen/cluster/peers.ts'
 import { agentActionOf, jobOf, runScheduler } from '../../../gen/cluster/steps.ts'
 import { List, rec } from '../../core/value.ts'
@@ -19,7 +19,8 @@ const scored = `<nodes><node id="1" uname="alpha">${parameters({ 'master-web': '
 function online(resources: string, done: readonly Job[]): Cluster {
   const cluster = withEncryptedSource(clusterIn(cib(resources, scored).replace('<crm_config/>', unfenced)))
   const own = done.reduce(
-    (all, one) => withAgentResult(all, one, rec({ status: 0, code: 0, at: 0, reason: '' }), true),
+    (all, one) =>
+      withAgentResult(withPendingOperation(all, one), one, rec({ status: 0, code: 0, at: 0, reason: '' }), true),
     emptyHistory,
   )
   const nodes = new List(cluster.cib.nodes.items.map((node, at) => asOnline(node, at === 0 ? own : emptyHistory)))

@@ -15,7 +15,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
   const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
   if (!old) return withEditLog(stored)
   const { devices: _, ...withoutDevices } = old.cluster
-  const read = decode(ReplicaShape, { ...old, cluster: withoutFailCounts(withoutDevices) })
+  const read = decode(ReplicaShape, { ...old, cluster: withoutResults(withoutDevices) })
   if ('misfit' in read) return `Controller.replica.${read.misfit.path.join('.')}: expected ${read.misfit.expected}`
   const { place, cluster } = read.value as Replica
   const onStandby = cluster.hosts.keys.filter(
@@ -38,10 +38,10 @@ export function withCurrentCib(stored: Stored): Stored | string {
   }
 }
 
-/** Fail counts had fewer fields in format 1, and do not carry over. */
-function withoutFailCounts(cluster: object): Json {
+/** Fail counts and histories had fewer fields in format 1, and do not carry over. */
+function withoutResults(cluster: object): Json {
   return JSON.parse(JSON.stringify(cluster), (name, value) =>
-    name === 'failures' && Array.isArray(value) ? [] : value,
+    (name === 'failures' || name === 'histories') && Array.isArray(value) ? [] : value,
   )
 }
 

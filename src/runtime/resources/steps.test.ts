@@ -37,16 +37,15 @@ test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
   expect(readySteps(mapOf(steps)).items).toEqual([2])
 })
 
-test('a change after a demotion marks an action whose parameters the scheduler compares', () => {
-  const demoted = withAgentResult(
-    emptyHistory,
-    job('db', 'demote'),
-    rec({ status: 0, code: 0, at: 0, reason: '' }),
-    true,
-  )
-  expect(withOutdatedParameters(demoted, setOf(['db'])).histories.at(0)?.outcomes.items).toMatchObject([
-    { task: 'start', parameters: 'Restarting' },
-  ])
+test('a change of parameters is remembered across later actions, until the resource stops', () => {
+  const ok = rec({ status: 0, code: 0, at: 0, reason: '' })
+  const changed = withOutdatedParameters(withAgentResult(emptyHistory, job('db', 'promote'), ok, true), setOf(['db']))
+  const demoted = withAgentResult(changed, job('db', 'demote'), ok, true)
+  expect(demoted.histories.at(0)).toMatchObject({
+    changedSinceStart: 'Unrecorded',
+    outcomes: { items: [{ task: 'demote' }] },
+  })
+  expect(withAgentResult(demoted, job('db', 'stop'), ok, true).histories.at(0)?.changedSinceStart).toBeNull()
 })
 
 test('a demotion after a change of agent leaves the old agent in the history', () => {
