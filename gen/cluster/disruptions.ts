@@ -25,6 +25,7 @@ import {
   pairs,
   put,
   size,
+  subset,
   union,
   without,
 } from '../../src/core/ops.ts'
@@ -73,6 +74,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  *
  * - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
  * fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
+ * - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
  * - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
  * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
  * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
@@ -83,19 +85,19 @@ import { type Regular, RegularShape } from '../totem/types.ts'
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:27 */
+/** spec/cluster/disruptions.mu:28 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:32)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:33)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:35)
+ * (spec/cluster/disruptions.mu:36)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -104,13 +106,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:37) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:38) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:39) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:40) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:44) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:45) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -118,7 +120,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:162)
+ * (spec/cluster/disruptions.mu:163)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -128,17 +130,17 @@ export type Review = Rec & {
 
 /**
  * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:271)
+ * (spec/cluster/disruptions.mu:279)
  */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
 /**
  * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:275)
+ * (spec/cluster/disruptions.mu:283)
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:277) */
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:285) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -252,7 +254,7 @@ const History$ = maker<History>(
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/disruptions.mu:49 */
+/** spec/cluster/disruptions.mu:50 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, 'stop', 'migrate_to')
@@ -260,7 +262,7 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === 'demote' ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:57 */
+/** spec/cluster/disruptions.mu:58 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -270,7 +272,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '62:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '63:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -285,10 +287,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '64:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '65:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '65:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '66:35') })]),
           )
           break matched2
         }
@@ -301,13 +303,13 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:73 */
+/** spec/cluster/disruptions.mu:74 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === 0 &&
     (o.code === o.expected || o.task === 'monitor' && o.interval === 0 && among<number>(o.code, 0, 7, 8))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:77) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:78) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -316,7 +318,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
     : o.code === 7 || !runs(entries) ? 'Inactive' : o.code === 8 || o.task === 'promote' ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:87) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:88) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? 'promote' : role === 'Running' ? 'start' : 'stop',
@@ -335,7 +337,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:103)
+ * (spec/cluster/disruptions.mu:104)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -353,7 +355,7 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:112)
+ * (spec/cluster/disruptions.mu:113)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
@@ -363,7 +365,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:120) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:121) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -375,8 +377,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '129:19').name === r.name &&
-                    itemAt(own.histories, i, '129:55').number === instance.number
+                  i => itemAt(own.histories, i, '130:19').name === r.name &&
+                    itemAt(own.histories, i, '130:55').number === instance.number
                 ),
               ),
             )
@@ -396,8 +398,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '142:30'), known, label),
-                  '142:22',
+                  correct(itemAt(own.histories, at2, '143:30'), known, label),
+                  '143:22',
                 ),
               })
             } else {
@@ -425,13 +427,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:159)
+ * (spec/cluster/disruptions.mu:160)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:164 */
+/** spec/cluster/disruptions.mu:165 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -448,11 +450,11 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '171:19'),
+            itemAt(cib.nodes, h, '172:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '171:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '171:68'))),
+            dropKeys(valueAt(truth, n, '172:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '172:68'))),
           ),
-          '171:7',
+          '172:7',
         ),
       })
     }
@@ -466,13 +468,13 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '179:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '180:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
 }
 
-/** spec/cluster/disruptions.mu:272 */
+/** spec/cluster/disruptions.mu:280 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -481,8 +483,9 @@ export interface NoNeedlessDisruptionConfig {}
 
 export interface NoNeedlessDisruptionState {
   readonly truth: SortedMap<NodeId, SortedMap<Instance, Condition | null>>
-  /** The sequence number of each member's ring. */
+  /** The sequence number and the members of each member's ring. */
   readonly rings: SortedMap<NodeId, number>
+  readonly peers: SortedMap<NodeId, SortedSet<NodeId>>
   /** The review of each member's current transition. */
   readonly reviews: SortedMap<NodeId, Review>
   /** The nodes that may be fenced, and those that may not because a device has done so since their loss. */
@@ -504,6 +507,7 @@ function freshOfNoNeedlessDisruption(): NoNeedlessDisruptionState {
   return {
     truth: emptyMap<NodeId, SortedMap<Instance, Condition | null>>(),
     rings: emptyMap<NodeId, number>(),
+    peers: emptyMap<NodeId, SortedSet<NodeId>>(),
     reviews: emptyMap<NodeId, Review>(),
     suspects: emptySet<NodeId>(),
     rebooted: emptySet<NodeId>(),
@@ -517,6 +521,7 @@ function copyOfNoNeedlessDisruption(state: NoNeedlessDisruptionState): Open<NoNe
   return {
     truth: state.truth,
     rings: state.rings,
+    peers: state.peers,
     reviews: state.reviews,
     suspects: state.suspects,
     rebooted: state.rebooted,
@@ -544,7 +549,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:197 */
+/** spec/cluster/disruptions.mu:199 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -564,32 +569,45 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:200 */
+/** spec/cluster/disruptions.mu:202 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:201 */
-function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
+/** spec/cluster/disruptions.mu:203 */
+function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
-  state.rings = x.wrote(4, put(state.rings, node, ring.seq))
-  state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
+  const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
+  if (x.asked(4, has(state.calls, node))) {
+    state.calls = x.wrote(
+      5,
+      put(
+        state.calls,
+        node,
+        mapValues(valueAt(state.calls, node, '206:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+      ),
+    )
+  }
+  state.peers = x.wrote(6, put(state.peers, node, members))
+  state.rings = x.wrote(7, put(state.rings, node, ring.seq))
+  state.reviews = x.wrote(8, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:206) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:213) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
-  state.reviews = x.wrote(7, dropKeys(state.reviews, setOf<NodeId>([node])))
-  state.calls = x.wrote(8, dropKeys(state.calls, setOf<NodeId>([node])))
+  state.rings = x.wrote(9, dropKeys(state.rings, setOf<NodeId>([node])))
+  state.peers = x.wrote(10, dropKeys(state.peers, setOf<NodeId>([node])))
+  state.reviews = x.wrote(11, dropKeys(state.reviews, setOf<NodeId>([node])))
+  state.calls = x.wrote(12, dropKeys(state.calls, setOf<NodeId>([node])))
   suspect(x, without(state.rebooted, setOf<NodeId>([node])))
 }
 
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:215)
+ * (spec/cluster/disruptions.mu:223)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -599,7 +617,7 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
     ).map(([n, r]) => r),
   )
   state.reviews = x.wrote(
-    9,
+    13,
     put(
       state.reviews,
       node,
@@ -622,33 +640,33 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '225:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '233:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:227 */
+/** spec/cluster/disruptions.mu:235 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
+  if (!x.asked(14, disruptionBy(node, job) !== null)) return x.refuse(14) // the action interrupts nothing
   const action = disruptionBy(node, job)
   if (action !== null) {
-    if (!x.asked(11, has(state.reviews, node))) return x.refuse(11) // the action interrupts nothing
-    if (!x.asked(12, get(state.truth, node) !== null)) return x.refuse(12) // nothing is known to run on the machine
+    if (!x.asked(15, has(state.reviews, node))) return x.refuse(15) // the action interrupts nothing
+    if (!x.asked(16, get(state.truth, node) !== null)) return x.refuse(16) // nothing is known to run on the machine
     const conditions = get(state.truth, node)
     if (conditions !== null) {
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '233:57').needless, action))
+      x.assert(17, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '241:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:240 */
+/** spec/cluster/disruptions.mu:248 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
   state.calls = x.wrote(
-    14,
+    18,
     mapValues(
       state.calls,
       targets => merge(
@@ -659,32 +677,32 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:244 */
+/** spec/cluster/disruptions.mu:252 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.suspects = x.wrote(15, emptySet<NodeId>())
-  state.rebooted = x.wrote(16, emptySet<NodeId>())
+  state.suspects = x.wrote(19, emptySet<NodeId>())
+  state.rebooted = x.wrote(20, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:248 */
+/** spec/cluster/disruptions.mu:256 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:250) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:258) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '251:49').rightlyFenced, target)
-  x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
-  x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '259:49').rightlyFenced, target)
+  x.assert(21, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
+  x.assert(22, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:255 */
+/** spec/cluster/disruptions.mu:263 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
-  if (x.asked(19, action === 'reboot')) {
+  if (x.asked(23, action === 'reboot')) {
     state.calls = x.wrote(
-      20,
+      24,
       put(
         state.calls,
         node,
@@ -694,19 +712,19 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:258 */
+/** spec/cluster/disruptions.mu:266 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
-  if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
+  if (!x.asked(25, get(state.calls, node) !== null)) return x.refuse(25) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
-    if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
-    if (x.asked(23, done2 && valueAt(targets, target, '260:17'))) {
-      state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
-      state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
+    if (!x.asked(26, has(targets, target))) return x.refuse(26) // the call was no reboot
+    if (x.asked(27, done2 && valueAt(targets, target, '268:17'))) {
+      state.suspects = x.wrote(28, without(state.suspects, setOf<NodeId>([target])))
+      state.rebooted = x.wrote(29, union(state.rebooted, setOf<NodeId>([target])))
     }
     state.calls = x.wrote(
-      26,
+      30,
       size(targets) === 1
         ? dropKeys(state.calls, setOf<NodeId>([node]))
         : merge(
@@ -717,7 +735,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:236 */
+/** spec/cluster/disruptions.mu:244 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -731,33 +749,37 @@ const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 237, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 238, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 198, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 200, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'assign', file, line: 202, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 5 */ { kind: 'assign', file, line: 203, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 6 */ { kind: 'assign', file, line: 207, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 208, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 8 */ { kind: 'assign', file, line: 209, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 9 */ { kind: 'assign', file, line: 221, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 10 */ { kind: 'when', file, line: 228, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 11 */ { kind: 'when', file, line: 228, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 12 */ { kind: 'when', file, line: 229, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 13 */ { kind: 'assert', file, line: 233, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 14 */ { kind: 'assign', file, line: 242, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 15 */ { kind: 'assign', file, line: 245, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 16 */ { kind: 'assign', file, line: 246, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 17 */ { kind: 'assert', file, line: 252, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 18 */ { kind: 'assert', file, line: 253, column: 24, text: 'rightly or target not in rebooted' },
-  /* 19 */ { kind: 'if', file, line: 256, column: 8, text: 'action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 256, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 21 */ { kind: 'when', file, line: 259, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 22 */ { kind: 'when', file, line: 259, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 23 */ { kind: 'if', file, line: 260, column: 8, text: 'done and targets[target]' },
-  /* 24 */ { kind: 'assign', file, line: 261, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 25 */ { kind: 'assign', file, line: 262, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 26 */ { kind: 'assign', file, line: 264, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 245, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 246, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 200, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 202, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 205, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 206, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'assign', file, line: 208, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 7 */ { kind: 'assign', file, line: 209, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 8 */ { kind: 'assign', file, line: 210, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 9 */ { kind: 'assign', file, line: 214, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 10 */ { kind: 'assign', file, line: 215, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 11 */ { kind: 'assign', file, line: 216, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 12 */ { kind: 'assign', file, line: 217, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 14 */ { kind: 'when', file, line: 236, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 15 */ { kind: 'when', file, line: 236, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 237, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 17 */ { kind: 'assert', file, line: 241, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 18 */ { kind: 'assign', file, line: 250, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 19 */ { kind: 'assign', file, line: 253, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 20 */ { kind: 'assign', file, line: 254, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 21 */ { kind: 'assert', file, line: 260, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 22 */ { kind: 'assert', file, line: 261, column: 24, text: 'rightly or target not in rebooted' },
+  /* 23 */ { kind: 'if', file, line: 264, column: 8, text: 'action == "reboot"' },
+  /* 24 */ { kind: 'assign', file, line: 264, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 25 */ { kind: 'when', file, line: 267, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 26 */ { kind: 'when', file, line: 267, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 27 */ { kind: 'if', file, line: 268, column: 8, text: 'done and targets[target]' },
+  /* 28 */ { kind: 'assign', file, line: 269, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 29 */ { kind: 'assign', file, line: 270, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 30 */ { kind: 'assign', file, line: 272, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -772,6 +794,11 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
       durable: false,
     },
     { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    {
+      name: 'peers',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
     { name: 'reviews', shape: { kind: 'map', key: { kind: 'node' }, of: ReviewShape }, durable: false },
     { name: 'suspects', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'rebooted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -786,12 +813,12 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:183 */
+/** spec/cluster/disruptions.mu:184 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '8ccbd973e22843e6799e3cb592fc80ea782298cb3fa6e9ce10e31a0b4a9c0505',
+  hash: '91265ead1adaf7e7e1f1c7a6fe555ba7d14256f4b40bba2132cf9a51dac6e2fe',
   config: settingsOfNoNeedlessDisruption.fields,
   phases: [],
   state: rulesOfNoNeedlessDisruption.state,
@@ -864,26 +891,26 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:285 */
+/** spec/cluster/disruptions.mu:293 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:290) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:298) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:291 */
+/** spec/cluster/disruptions.mu:299 */
 function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:294 */
+/** spec/cluster/disruptions.mu:302 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
@@ -896,14 +923,14 @@ function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: Node
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:300 */
+/** spec/cluster/disruptions.mu:308 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:304 */
+/** spec/cluster/disruptions.mu:312 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -917,16 +944,16 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 305, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 306, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 287, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 292, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 295, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 295, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 297, column: 29, text: 'action in actions' },
-  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 301, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 313, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 314, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 294, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 295, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 300, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 303, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 303, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 305, column: 29, text: 'action in actions' },
+  /* 8 */ { kind: 'assign', file, line: 306, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 309, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -939,7 +966,7 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:279 */
+/** spec/cluster/disruptions.mu:287 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',

@@ -7,6 +7,7 @@
 ///
 /// - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
 ///   fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
+/// - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
 /// - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
@@ -183,8 +184,9 @@ fn reviewOf(transition: Transition, cluster: Cluster, place: SequenceNumber, tru
 monitor NoNeedlessDisruption {
   state {
     truth: map<Node, Conditions> = {}
-    /// The sequence number of each member's ring.
+    /// The sequence number and the members of each member's ring.
     rings: map<Node, int> = {}
+    peers: map<Node, set<Node>> = {}
     /// The review of each member's current transition.
     reviews: map<Node, Review> = {}
     /// The nodes that may be fenced, and those that may not because a device has done so since their loss.
@@ -198,13 +200,19 @@ monitor NoNeedlessDisruption {
     truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }
   }
   on PoweredOff(machine) at node { truth := truth - { machine } }
-  on Regular(ring) at node {
+  on Regular(ring, members) at node {
+    let joined = members - (get(peers, node) ?? {})
+    if node in calls {
+      calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }
+    }
+    peers[node] := members
     rings[node] := ring.seq
     reviews := reviews - { node }
   }
   /// The daemon may have been the only one to know of a fencing.
   on crash at node {
     rings := rings - { node }
+    peers := peers - { node }
     reviews := reviews - { node }
     calls := calls - { node }
     suspect(rebooted - { node })

@@ -72,6 +72,22 @@ model FencedOnce of ClusterGuarantees {
   expect holds
 }
 
+/// The device answers late. Meanwhile the rebooted node rejoins, and loses its daemon again.
+model PairFencedOnce of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2, slow: true },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Kill at { 1 } <= 2
+  }
+  within rings: forall o in room: o.highest <= 5
+  expect holds
+}
+
 stack Previewing = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
   Console, Forecaster
 

@@ -63,7 +63,7 @@ mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
 
 /// Every resource that allows it is migrated, although it runs with an agent that the CIB no longer has.
 mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
-  change `withSafeMigrations(asLastReported(cluster.cib, away))` to `asLastReported(cluster.cib, away)`
+  change `withSafeMigrations(asLastReported(given, away))` to `asLastReported(given, away)`
   caught by changeApplied
 }
 

@@ -14,6 +14,8 @@ use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
 use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow,
   PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
   ClusterOneFencer, PairFailingNotify
+use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FencedOnce, PairFencedOnce, StartedByHand
+use cluster/models/remote: RemoteDiesLeaving
 use cluster/models/leases: LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
 use cluster/models/configuration-changes: PairChanges, CleanupInFlight, ChangeInFlight, ChangeCorrects, ChangeDemotes,
@@ -123,22 +125,52 @@ mutant RepeatsFailedNotify of Controller on PairFailingNotify {
   caught by transitionsEnd
 }
 
-/// The result of an action in flight erases the mark of outdated parameters.
+/// The result of an action in flight erases the record that the parameters have changed.
 mutant ResultErasesChange of Controller on ChangeInFlight {
   change `afterResult(hostHistory(h), job, ending)` to `afterResult(
-    if job.task in { "start", "promote" } then withoutMonitor(hostHistory(h), job) else hostHistory(h), job, ending)`
+    if job.task in { "start", "promote" } then withoutHistory(hostHistory(h), job.name) else hostHistory(h), job, ending)`
   caught by takesEffect
 }
 
 /// No transition repeats the reload that a demotion has cancelled.
 mutant DemotionDropsReload of Controller on ChangeDemotes {
-  change `job.task == "demote" and instance in reloadable[node]` to `false`
+  change `job.task == "demote" and historyOf` to `false and historyOf`
   caught by takesEffect
 }
 
 /// A promotion does not wait for the probes on other nodes.
 mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
-  change `promotingAfterProbes(canonicalSteps(transition))` to `canonicalSteps(transition)`
+  change `if not urgent { steps := probesFirst` to `if false { steps := probesFirst`
+  caught by once
+}
+
+/// The transition after a cleanup takes a resource for stopped, and restarts its dependents before the probes have answered.
+mutant ActsBeforeProbes of Controller on CleanupOfClone {
+  change `if not urgent { steps := probesFirst` to `if false { steps := probesFirst`
+  caught by noNeedlessStop
+}
+
+/// A monitor that succeeds again after a failure is not reported.
+mutant MissesRecovery of Controller on StartedByHand {
+  change `mustRecord(own, job, ending)` to `mustRecord(own, job, ending) and (failed(job, ending) or own.failures == [])`
+  caught by noNeedlessStop
+}
+
+/// Every change of parameters causes a restart, even one that was taken back.
+mutant RestartsAfterChangeBack of Executor on ChangedBack {
+  change `size(before(comparisons, change))` to `1`
+  caught by noNeedlessStop
+}
+
+/// A pending operation replaces the last action, so a satellite that is lost during its last stop seems to run nothing.
+mutant PendingStopHidesResource of Controller on RemoteDiesLeaving {
+  change `withPending(hostHistory(h), job, route)` to `withPending(withoutHistory(hostHistory(h), job.name), job, route)`
+  caught by once
+}
+
+/// A node that has rejoined during its reboot may start resources, although the reboot will count as its fencing.
+mutant StartsOnRebootingNode of Controller on PairFencedOnce {
+  change `replica.cluster.hosts & beingRebooted()` to `replica.cluster.hosts & beingRebooted() - members`
   caught by once
 }
 
@@ -156,7 +188,7 @@ mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
 
 /// A cleanup erases the history at once, including the evidence that the resource must be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
-  change `hosts & nodes { setHostHistory(h, withFailuresCleared(` to `hosts & nodes { setHostHistory(h, withoutHistory(`
+  change `afterCleanup(hostHistory(h), cleanup, names)` to `withoutHistory(hostHistory(h), "web")`
   caught by takesEffect
 }
 
@@ -239,6 +271,18 @@ mutant BelievesLateNews of Fencer on FencerLevels {
 mutant MissesTheReboot of Fencer on FencerLevels {
   change `attempts[node].revivable and not restarted` to `attempts[node].revivable`
   caught by reallyFenced
+}
+
+/// The reboot of a node that had rejoined meanwhile never counts, so the node is fenced a second time.
+mutant FencesTwice of Fencer on FencedOnce {
+  change `let late = done and` to `let late = false and`
+  caught by fencedOnce
+}
+
+/// The fencing is requested again while its result is still being multicast.
+mutant RefencesBeforeDelivery of FenceScheduler on DryRuns {
+  change `when node not in undelivered` to `when true`
+  caught by fencedOnce
 }
 
 /// Switching off one of two power supplies counts as success of the whole level.
