@@ -22,6 +22,7 @@ import { knetLive } from './live/knet-suite.ts'
 import { live } from './live/suite.ts'
 import { logs } from './logs/suite.ts'
 import { mpi } from './mpi/suite.ts'
+import { oracle } from './oracle/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
 import { policy } from './policy/suite.ts'
 import { policyTables } from './policy/tables-suite.ts'
@@ -94,6 +95,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'satellite-resources': satelliteResources,
   resources: resourcesLive,
   services,
+  oracle,
   agents,
   installed,
   'corosync-ipc': corosyncIpc,
@@ -114,6 +116,7 @@ const daemons = [
   'satellite-resources',
   'resources',
   'services',
+  'oracle',
   'failovers-live',
   'agents',
   'installed',

@@ -22,10 +22,10 @@ export class Lab {
   readonly hosts: readonly Host[]
   readonly power: PowerSwitch
   readonly samples: Sample[] = []
-  readonly #observer: ChildProcess
+  readonly #observer: ChildProcess | undefined
   readonly #watchdogs: StandInWatchdog[] = []
 
-  constructor(folder: string, nodes: number) {
+  constructor(folder: string, nodes: number, { observed } = { observed: true }) {
     exitOnSignals()
     this.folder = folder
     // Copies, since the lower layer of an overlay must not change while it is mounted.
@@ -41,12 +41,12 @@ export class Lab {
     )
     this.write('etc/corosync.conf', corosyncConf(this.hosts))
     writeFileSync(path.join(folder, 'etc/authkey'), randomBytes(256), { mode: 0o600 })
-    this.#observer = this.#observe()
+    this.#observer = observed ? this.#observe() : undefined
   }
 
   /** The hosts on which the observer sees this resource now. */
   active(resource: string): readonly string[] {
-    if ((this.#observer.exitCode ?? this.#observer.signalCode) !== null) throw new Error('the observer has exited')
+    if ((this.#observer?.exitCode ?? this.#observer?.signalCode) !== null) throw new Error('no observer is running')
     return this.samples.at(-1)?.active[resource] ?? []
   }
 
@@ -75,8 +75,8 @@ export class Lab {
 
   /** Ends all processes and namespaces; the folder stays. */
   async close(): Promise<void> {
-    this.#observer.stdout?.destroy()
-    this.#observer.kill()
+    this.#observer?.stdout?.destroy()
+    this.#observer?.kill()
     this.power.close()
     for (const one of this.#watchdogs) one.close()
     await Promise.all(this.hosts.map(host => host.powerOff()))

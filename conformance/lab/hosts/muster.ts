@@ -1,27 +1,29 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
+import type { Output } from '../../../src/runtime/pacemaker-tools/tool.ts'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
-import { command } from '../command.ts'
+import { command, type Exit } from '../command.ts'
 import type { Host } from './host.ts'
 import { firstCib, type Stack, type Status } from './stack.ts'
 
 const state = '/var/lib/muster'
 
 /** Muster from a built checkout, which hosts cannot see below /run or /var. */
-export function muster(name: string, checkout: string, trace = 'trace.jsonl'): Stack {
+export function muster(name: string, checkout: string, trace: string | null = 'trace.jsonl'): Stack {
   const main = path.resolve(checkout, 'dist/src/cli/main.js')
   if (!existsSync(main)) throw new Error(`${checkout} is not a built checkout of Muster: ${main} is missing`)
   const cli = [process.execPath, main]
   const resources = [...cli, 'resources', '--state', state]
   const node = [...cli, 'node', '--config', '/etc/corosync/corosync.conf', '--state', state, '--cib', firstCib]
+  const tracing = trace === null ? [] : ['--trace', `/var/log/${trace}`]
   return {
     kind: 'muster',
     name,
     daemons: ['muster'],
     storedCib: host => `${state}/kept_${host.id}`,
     install: host => host.shell(`mkdir ${state}`),
-    start: host => host.daemon('muster', ...node, '--id', String(host.id), '--trace', `/var/log/${trace}`),
+    start: host => host.daemon('muster', ...node, '--id', String(host.id), ...tracing),
     status: host => statusOf(host).catch(() => undefined),
     replace: (host, cib) => host.run(...resources, '--replace', cib),
     standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
@@ -60,6 +62,24 @@ export function replaceOverSocket(host: Host, cib: string): Promise<boolean> {
     () => true,
     () => false,
   )
+}
+
+/** Runs one of Pacemaker's tools in the node, without the cost of starting its client. */
+export async function toolOverSocket(host: Host, [tool, ...args]: readonly string[]): Promise<Exit> {
+  const request = { do: 'tool', tool, args }
+  try {
+    const answer = await ask(host.file(`${state}/control`), request, 120_000)
+    const { code, stdout, stderr } = answer as unknown as Output
+    return { ok: code === 0, code, output: `${stdout}${stderr}`.trim() }
+  } catch (error) {
+    return { ok: false, output: String(error) }
+  }
+}
+
+/** Whether the node has no transition running or due, with or without quorum. */
+export async function isSettled(host: Host): Promise<boolean> {
+  const answer = await ask(host.file(`${state}/control`), { do: 'resources' }).catch(() => undefined)
+  return (answer as unknown as ResourcesStatus | undefined)?.settled === true
 }
 
 /** Uses the control socket, because polling with the command would cost more processor time than the cluster does. */

@@ -1,6 +1,6 @@
 import { addressOf } from '../../lab/bridge.ts'
 
-type Pairs = Readonly<Record<string, string | number | boolean>>
+export type Pairs = Readonly<Record<string, string | number | boolean>>
 
 /** The parts of the CIB that vary between scenarios. Resources and constraints are XML. */
 export interface Configuration {
@@ -13,6 +13,8 @@ export interface Configuration {
   readonly attributes?: Readonly<Record<number, Pairs>>
   /** The ids of the nodes that are satellites. */
   readonly satellites?: readonly number[]
+  /** The meta-attributes in `rsc_defaults`; a stickiness of 100 by default. */
+  readonly defaults?: Pairs
   /** Instead of `power(nodes)`. */
   readonly devices?: readonly string[]
 }
@@ -38,7 +40,11 @@ export function cibOf(nodes: number, configuration: Configuration): string {
     element('nodes', {}, ...entries),
     element('resources', {}, ...devices, ...resources),
     element('constraints', {}, ...locations, ...(configuration.constraints ?? [])),
-    element('rsc_defaults', {}, pairs('meta_attributes', 'defaults', { 'resource-stickiness': 100 })),
+    element(
+      'rsc_defaults',
+      {},
+      pairs('meta_attributes', 'defaults', configuration.defaults ?? { 'resource-stickiness': 100 }),
+    ),
   ]
   const version = { admin_epoch: 0, epoch: 1, num_updates: 0, 'validate-with': 'pacemaker-3.7' }
   return element('cib', version, element('configuration', {}, ...sections), element('status', {}))
@@ -108,12 +114,12 @@ export function clone(id: string, child: string, meta?: Pairs): string {
   return element('clone', { id }, pairs('meta_attributes', `${id}-meta`, meta), child)
 }
 
-function pairs(set: string, id: string, values: Pairs = {}): string {
+export function pairs(set: string, id: string, values: Pairs = {}): string {
   const all = Object.entries(values).map(([name, value]) => element('nvpair', { id: `${id}-${name}`, name, value }))
   return all.length === 0 ? '' : element(set, { id }, ...all)
 }
 
-function element(name: string, attributes: Pairs, ...children: readonly string[]): string {
+export function element(name: string, attributes: Pairs, ...children: readonly string[]): string {
   const head = [name, ...Object.entries(attributes).map(([key, value]) => `${key}="${value}"`)].join(' ')
   return children.join('') === '' ? `<${head}/>\n` : `<${head}>\n${children.join('')}</${name}>\n`
 }

@@ -1,0 +1,52 @@
+import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs'
+import type { Exit } from '../../lab/command.ts'
+import type { Host } from '../../lab/hosts/host.ts'
+import { isSettled, muster, toolOverSocket } from '../../lab/hosts/muster.ts'
+import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import type { Stack } from '../../lab/hosts/stack.ts'
+
+/** The cheapest ways to command and to watch a stack. A driver serves one lab. */
+export interface Driver {
+  readonly stack: Stack
+  /** The file in /var/log that grows whenever the stack does anything but repeat a monitor. */
+  readonly log: string
+  readonly tool: (host: Host, words: readonly string[]) => Promise<Exit>
+  /** Whether the controller of this host has nothing to do. */
+  readonly idle: (host: Host) => boolean | Promise<boolean>
+}
+
+export function musterDriver(checkout: string): Driver {
+  return { stack: muster('muster', checkout, null), log: 'muster.log', tool: toolOverSocket, idle: isSettled }
+}
+
+/** Takes the state of each controller from its log, which costs no process. */
+export function pacemakerDriver(): Driver {
+  const log = 'pacemaker/pacemaker.log'
+  const followed = new Map<Host, { readonly lines: () => readonly string[]; state: string }>()
+  return {
+    stack: pacemaker,
+    log,
+    tool: (host, words) => host.run(...words),
+    idle: host => {
+      const known = followed.get(host) ?? { lines: follow(host.disk(`log/${log}`)), state: '' }
+      followed.set(host, known)
+      for (const line of known.lines()) known.state = /State transition \w+ -> (\w+)/.exec(line)?.[1] ?? known.state
+      return known.state === 'S_IDLE' || known.state === 'S_NOT_DC'
+    },
+  }
+}
+
+/** Returns a function that reads the complete lines which were appended to a file since its last call. */
+export function follow(file: string): () => readonly string[] {
+  let offset = 0
+  return () => {
+    if (!existsSync(file)) return []
+    const fd = openSync(file, 'r')
+    const bytes = Buffer.alloc(Math.max(0, fstatSync(fd).size - offset))
+    const read = readSync(fd, bytes, 0, bytes.length, offset)
+    closeSync(fd)
+    const complete = bytes.subarray(0, read).lastIndexOf('\n') + 1
+    offset += complete
+    return bytes.toString('utf8', 0, complete).split('\n').slice(0, -1)
+  }
+}

@@ -1,0 +1,71 @@
+import path from 'node:path'
+import { compare, type Mismatch } from './compare.ts'
+import { musterDriver, pacemakerDriver } from './driver.ts'
+import { loading, type Scenario } from './scenario.ts'
+import { Side } from './side.ts'
+
+export interface Difference extends Mismatch {
+  /** The kind of the step and the aspect, as in `cleanup of all: extra stop`. */
+  readonly kind: string
+  /** It ends with the step after which the stacks differ. */
+  readonly scenario: Scenario
+}
+
+export interface Pace {
+  /** How long a cluster must be idle and silent before a step counts as settled. */
+  readonly quietMs: number
+  /** Called before each step. The play ends if it returns false. */
+  readonly proceed: () => boolean
+}
+
+/** Before a mismatch counts, both clusters must have been silent for this long, which is time for two more monitors. */
+const patienceMs = 2_500
+
+/** A Muster cluster and a Pacemaker cluster that play the same steps. */
+export class Pair {
+  readonly #folder: string
+  readonly #checkout: string
+  #sides: readonly [ours: Side, theirs: Side] | undefined
+  #builds = 0
+
+  constructor(folder: string, checkout: string) {
+    this.#folder = folder
+    this.#checkout = checkout
+  }
+
+  /** Plays a scenario until a difference leaves the clusters in different states. */
+  async play(scenario: Scenario, { quietMs, proceed }: Pace): Promise<readonly Difference[]> {
+    const found: Difference[] = []
+    const [ours, theirs] = await this.#fresh()
+    const observe = (ms: number) => Promise.all([ours.observe(ms), theirs.observe(ms)])
+    for (const [at, step] of [loading(scenario), ...scenario.steps].entries()) {
+      if (!proceed()) break
+      await Promise.all([ours.perform(step), theirs.perform(step)])
+      const seen = await observe(quietMs)
+      const settled = seen.every(one => one.report)
+      const mismatch = compare(...seen) && compare(...(settled ? await observe(patienceMs) : seen))
+      const played = { ...scenario, steps: scenario.steps.slice(0, at) }
+      if (mismatch) found.push({ ...mismatch, kind: `${step.kind}: ${mismatch.aspect}`, scenario: played })
+      if (!settled || mismatch?.converged === false) break
+    }
+    return found
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#sides?.map(side => side.close()) ?? [])
+    this.#sides = undefined
+  }
+
+  /** Reuses the running clusters, unless one of them cannot be emptied. */
+  async #fresh(): Promise<readonly [Side, Side]> {
+    if (this.#sides && !(await Promise.all(this.#sides.map(side => side.reset()))).includes(false)) return this.#sides
+    await this.close()
+    const folder = `${this.#folder}-${++this.#builds}`
+    this.#sides = [
+      new Side(path.join(folder, 'muster'), musterDriver(this.#checkout)),
+      new Side(path.join(folder, 'pacemaker'), pacemakerDriver()),
+    ]
+    await Promise.all(this.#sides.map(side => side.start()))
+    return this.#sides
+  }
+}
