@@ -21,6 +21,10 @@ export function resourcesText(status: ResourcesStatus): string {
       return names.length === 0 ? [] : [`  * ${satellite ? 'Satellites ' : ''}${title}: [ ${names.join(' ')} ]`]
     }),
   )
+  const unhealthy = ['red', 'yellow'].flatMap(health => {
+    const names = nodes.filter(node => node.health === health).map(node => node.name)
+    return names.length === 0 ? [] : [`  * Health is ${health.toUpperCase()}: [ ${names.join(' ')} ]`]
+  })
   const failures = resources.flatMap(({ name, failures, failedOperations }) =>
     (failedOperations?.map(failedOperationText) ?? failures).map(text => `  * ${name}: ${text}`),
   )
@@ -33,7 +37,7 @@ export function resourcesText(status: ResourcesStatus): string {
   return [
     `Ring ${status.ring}: ${status.quorate ? 'partition with quorum' : 'partition WITHOUT quorum'}${status.settled ? '' : ', transition in progress'}`,
     ...waits,
-    ...['', 'Node List:', ...listed],
+    ...['', 'Node List:', ...listed, ...unhealthy],
     ...['', 'Full List of Resources:', ...resourceLines(status)],
     ...(notes.length > 0 ? ['', ...notes] : []),
     ...section('Node Attributes:', nodes.flatMap(attributeLine)),

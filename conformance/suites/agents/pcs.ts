@@ -17,6 +17,13 @@ export const pcs: Scenario = {
 
 async function configure(c: Cluster, shell: Shell): Promise<void> {
   await shell.run('pcs status', /partition with quorum/, /Online: \[ op1 op2 op3 \]/, /upper\t.*Started op3/)
+  await shell.run(
+    'pcs status --full',
+    /Stack: corosync/,
+    /version 2\.1\.5-muster/,
+    /op1 \(1\): online, feature set 3\.16\.1/,
+  )
+  await shell.run('pcs resource debug-monitor upper || true', /Operation force-check for upper/)
   await shell.run('pcs resource status both', /lower\t.*Started op3/)
   await shell.run('pcs resource create new ocf:pacemaker:Dummy state=/run/witness/draft --wait', /is running on node/)
   await c.active('draft')

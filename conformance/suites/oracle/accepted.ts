@@ -6,5 +6,75 @@ interface Accepted {
   readonly covers: (difference: Difference) => boolean
 }
 
-/** The differences in which Muster's behaviour is intended. */
-export const accepted: readonly Accepted[] = []
+/** The differences in which Muster's behaviour is intended. Each rule is as narrow as its cause, so that it hides no other fault. */
+export const accepted: readonly Accepted[] = [
+  {
+    name: 'Pacemaker does not settle',
+    covers: ({ ours, theirs }) => ours.report !== undefined && theirs.report === undefined,
+  },
+  {
+    name: 'Pacemaker restarts an instance that it renumbers',
+    covers: difference =>
+      /^(?:node loss|node return|end of standby|end of node attribute|clear|ban|move):/.test(difference.kind) &&
+      onlyInClones(difference, /^<clone/, (ours, theirs) => isRestartOf(theirs, ours)),
+  },
+  {
+    name: 'Pacemaker misses a changed parameter after a demotion',
+    covers: difference =>
+      /^(?:reloadable )?parameter(?: changed back)?:/.test(difference.kind) &&
+      onlyInClones(difference, /name="promotable"/, (ours, theirs) =>
+        difference.kind.startsWith('reloadable') ? ours === 'reload-agent' && theirs === '' : isRestartOf(ours, theirs),
+      ),
+  },
+  {
+    name: 'Pacemaker restarts the dependents of a reloaded resource',
+    covers: difference =>
+      difference.kind.startsWith('reloadable parameter') &&
+      difference.converged &&
+      [...difference.theirs.actions.values()].includes('reload-agent') &&
+      differingActions(difference).every(({ ours, theirs }) => ours === '' && theirs === 'stop start'),
+  },
+  {
+    name: 'Pacemaker demotes an instance whose start has failed',
+    covers: difference =>
+      differingActions(difference).length > 0 &&
+      differingActions(difference).every(({ ours, theirs }) => theirs.replace(/(start=\d) demote=7/, '$1') === ours) &&
+      difference.lines.every(line => /^actions of|^fail count of \w+#demote_0/.test(line)),
+  },
+]
+
+interface Actions {
+  readonly resource: string
+  readonly ours: string
+  readonly theirs: string
+}
+
+function differingActions({ ours, theirs }: Difference): readonly Actions[] {
+  return [...new Set([...ours.actions.keys(), ...theirs.actions.keys()])]
+    .map(key => ({
+      resource: key.split(' ')[0] ?? '',
+      ours: ours.actions.get(key) ?? '',
+      theirs: theirs.actions.get(key) ?? '',
+    }))
+    .filter(one => one.ours !== one.theirs)
+}
+
+/** Whether nothing differs but the actions of instances in clones whose XML matches, and those in this way. */
+function onlyInClones(
+  difference: Difference,
+  clones: RegExp,
+  holds: (ours: string, theirs: string) => boolean,
+): boolean {
+  const matching = difference.scenario.resources.filter(xml => clones.test(xml))
+  return (
+    difference.converged &&
+    differingActions(difference).every(
+      ({ resource, ours, theirs }) => matching.some(xml => xml.includes(`id="${resource}"`)) && holds(ours, theirs),
+    )
+  )
+}
+
+/** Whether `longer` is `shorter` with one restart added. */
+function isRestartOf(longer: string, shorter: string): boolean {
+  return longer.includes('stop start') && longer.replace(/ ?stop start/, '').trim() === shorter
+}

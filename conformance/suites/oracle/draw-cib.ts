@@ -8,6 +8,11 @@ export interface Tree {
   readonly primitives: readonly string[]
   readonly cloned: boolean
   readonly promotable: boolean
+  /**
+   * A clone with an instance on every node, which prefers no node, and with which nothing is colocated. Any other clone has a stickiness
+   * above its scores, or Pacemaker 2.1.5 would swap its instances between nodes, sometimes endlessly.
+   */
+  readonly indifferent: boolean
   /** The node attribute that the agent of its first primitive writes, if any. */
   readonly writes: string | undefined
   readonly xml: string
@@ -34,7 +39,7 @@ export function drawCib(random: Random): DrawnCib {
     trees,
     resources: trees.map(one => one.xml),
     constraints: [
-      ...trees.flatMap((tree, at) => preferences(random, tree.id, at)),
+      ...trees.flatMap((tree, at) => (tree.indifferent ? [] : preferences(random, tree.id, at))),
       ...trees.flatMap((tree, at) => (at > 0 ? dependencies(random, tree, random.pick(trees.slice(0, at))) : [])),
     ],
     defaults: { 'resource-stickiness': random.pick([0, 0, 1, 500, 500]) },
@@ -53,13 +58,15 @@ function drawTree(random: Random, shape: (typeof shapes)[number], number: number
     drawPrimitive(random, id, { promotable, writes: at === 0 ? writes : undefined }),
   )
   const inner = size > 1 ? group(`g${number}`, ...members) : members.join('')
+  const indifferent = cloned && random.chance(0.3)
   const meta = {
+    ...(!indifferent && { 'resource-stickiness': 400 }),
     ...(promotable && { promotable }),
     ...(random.chance(0.5) && { interleave: true }),
-    ...(random.chance(0.2) && { 'clone-max': 2 }),
+    ...(!indifferent && random.chance(0.25) && { 'clone-max': 2 }),
   }
   const id = cloned ? `c${number}` : size > 1 ? `g${number}` : `p${used + 1}`
-  return { id, primitives, cloned, promotable, writes, xml: cloned ? clone(id, inner, meta) : inner }
+  return { id, primitives, cloned, promotable, indifferent, writes, xml: cloned ? clone(id, inner, meta) : inner }
 }
 
 export function drawPrimitive(
@@ -99,18 +106,21 @@ function dependencies(random: Random, dependent: Tree, primary: Tree): string[] 
   const needsAttribute = primary.writes?.startsWith('up-') && primary.cloned && random.chance(0.7)
   return [
     ...(random.chance(0.7) ? [drawOrder(random, dependent, primary, 'order')] : []),
-    ...(random.chance(0.55) && (primary.cloned || !dependent.cloned)
+    ...(random.chance(0.55) && mayColocate(dependent, primary)
       ? [drawColocation(random, dependent, primary, 'with')]
       : []),
     ...(needsAttribute ? [banUnless(dependent.id, primary.writes ?? '')] : []),
   ]
 }
 
+export function mayColocate(dependent: Tree, primary: Tree): boolean {
+  return !primary.indifferent && (primary.cloned || !dependent.cloned)
+}
+
 export function drawOrder(random: Random, dependent: Tree, primary: Tree, name: string): string {
   return element('rsc_order', {
     id: `${name}-${dependent.id}-${primary.id}`,
     first: primary.id,
-    // biome-ignore lint/suspicious/noThenProperty: the attribute has this name in a CIB
     then: dependent.id,
     ...(primary.promotable && random.chance(0.8) && { 'first-action': 'promote', 'then-action': 'start' }),
     ...(random.chance(0.15) && { kind: 'Optional' }),

@@ -8,31 +8,38 @@ import type { Stack } from '../../lab/hosts/stack.ts'
 /** The cheapest ways to command and to watch a stack. A driver serves one lab. */
 export interface Driver {
   readonly stack: Stack
-  /** The file in /var/log that grows whenever the stack does anything but repeat a monitor. */
+  /** The file in /var/log in which the stack logs its activity. */
   readonly log: string
+  /** Receives every new line of that file, and returns whether it shows activity other than a repeated monitor. */
+  readonly reads: (host: Host, line: string) => boolean
   readonly tool: (host: Host, words: readonly string[]) => Promise<Exit>
   /** Whether the controller of this host has nothing to do. */
   readonly idle: (host: Host) => boolean | Promise<boolean>
 }
 
 export function musterDriver(checkout: string): Driver {
-  return { stack: muster('muster', checkout, null), log: 'muster.log', tool: toolOverSocket, idle: isSettled }
+  return {
+    stack: muster('muster', checkout, null),
+    log: 'muster.log',
+    reads: (_, line) => !/monitor of \S+ failed|does not run any more/.test(line),
+    tool: toolOverSocket,
+    idle: isSettled,
+  }
 }
 
 /** Takes the state of each controller from its log, which costs no process. */
 export function pacemakerDriver(): Driver {
-  const log = 'pacemaker/pacemaker.log'
-  const followed = new Map<Host, { readonly lines: () => readonly string[]; state: string }>()
+  const states = new Map<Host, string>()
   return {
     stack: pacemaker,
-    log,
-    tool: (host, words) => host.run(...words),
-    idle: host => {
-      const known = followed.get(host) ?? { lines: follow(host.disk(`log/${log}`)), state: '' }
-      followed.set(host, known)
-      for (const line of known.lines()) known.state = /State transition \w+ -> (\w+)/.exec(line)?.[1] ?? known.state
-      return known.state === 'S_IDLE' || known.state === 'S_NOT_DC'
+    log: 'pacemaker/pacemaker.log',
+    reads: (host, line) => {
+      const state = /State transition \w+ -> (\w+)/.exec(line)?.[1]
+      if (state !== undefined) states.set(host, state)
+      return true
     },
+    tool: (host, words) => host.run(...words),
+    idle: host => ['S_IDLE', 'S_NOT_DC'].includes(states.get(host) ?? ''),
   }
 }
 

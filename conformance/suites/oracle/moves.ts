@@ -1,6 +1,15 @@
 import type { Random } from '../../../src/core/random.ts'
 import { element } from '../services/cib.ts'
-import { avoidance, drawColocation, drawOrder, drawPrimitive, preferences, shuffled, type Tree } from './draw-cib.ts'
+import {
+  avoidance,
+  drawColocation,
+  drawOrder,
+  drawPrimitive,
+  mayColocate,
+  preferences,
+  shuffled,
+  type Tree,
+} from './draw-cib.ts'
 import { type Change, hostNames, type Step } from './scenario.ts'
 
 /** The operands of a move. */
@@ -156,13 +165,14 @@ function placement({ random, tree, resource, node }: Subject): Move {
   }
 }
 
+/** `clone-max` is never lowered, since which instance is left would depend on how Pacemaker happens to number them. */
 function otherMeta({ random, tree, resource }: Subject): Move {
   const [id = '', name = '', value = ''] = random.pick([
-    [resource, 'resource-stickiness', random.pick(['0', '700', 'INFINITY'])],
+    [resource, 'resource-stickiness', random.pick([tree.cloned ? '600' : '0', '700', 'INFINITY'])],
     [resource, 'priority', '10'],
     [resource, 'multiple-active', random.pick(['block', 'stop_only'])],
     [resource, 'critical', 'false'],
-    ...(tree.cloned ? [[tree.id, 'clone-max', '1']] : []),
+    ...(tree.cloned ? [[tree.id, 'clone-max', '3']] : []),
     ...(tree.promotable
       ? [
           [tree.id, 'target-role', 'Unpromoted'],
@@ -233,7 +243,7 @@ function removedResource({ random, tree }: Subject): Move {
 /** A resource only ever depends on earlier ones, so that the constraints have no cycle. */
 function addedConstraint({ random, trees }: Subject): Move {
   const [primary, dependent] = [trees[0], trees.at(-1)] as [Tree, Tree]
-  const colocates = random.chance(0.6) && (primary.cloned || !dependent.cloned)
+  const colocates = random.chance(0.6) && mayColocate(dependent, primary)
   const xml = (colocates ? drawColocation : drawOrder)(random, dependent, primary, 'added')
   return {
     steps: [create('new constraint', 'constraints', xml)],

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../src/launch/until.ts'
@@ -13,14 +13,16 @@ import { type Action, type Change, cibText, hostNames, loading, resourceIds, typ
 const stateFolder = '/run/resource-agents'
 /** A little more than the longest interval of a monitor. */
 const monitorMs = 1_300
-/** Only a cluster that never settles reaches this limit. */
+/** Only a cluster that never settles reaches one of these limits. */
 const settleLimitMs = 90_000
+const maxActions = 200
 
 /** One of the two clusters that play a scenario. It keeps running from one scenario to the next. */
 export class Side {
   readonly #lab: Lab
   readonly #driver: Driver
   readonly #newCalls: () => readonly string[]
+  readonly #logs: ReadonlyMap<Host, () => readonly string[]>
   /** Each play appends its own suffix to the ids of resources, so that no history of an earlier play applies to them. */
   #plays = 0
   #exit: Exit | undefined
@@ -28,12 +30,14 @@ export class Side {
   #actions = new Map<string, string>()
   #monitored = new Set<string>()
   #actionCount = 0
+  #lineCount = 0
   /** For each resource that was stopped by hand, its host. */
   readonly #stoppedOn = new Map<string, Host>()
 
   constructor(folder: string, driver: Driver) {
     this.#lab = new Lab(folder, hostNames.length, { observed: false })
     this.#driver = driver
+    this.#logs = new Map(this.#lab.hosts.map(host => [host, follow(host.disk(`log/${driver.log}`))]))
     this.#newCalls = follow(path.join(folder, 'calls'))
   }
 
@@ -148,8 +152,9 @@ export class Side {
   /** Undefined if the cluster does not settle. */
   async #settle(quietMs: number): Promise<Report | undefined> {
     const end = performance.now() + settleLimitMs
+    const lastAction = this.#actionCount + maxActions
     let [mark, since] = [this.#activity(), performance.now()]
-    for (; performance.now() < end; await sleep(50)) {
+    for (; performance.now() < end && this.#actionCount < lastAction; await sleep(50)) {
       if (mark !== this.#activity()) [mark, since] = [this.#activity(), performance.now()]
       if (performance.now() - since < quietMs) continue
       const report = await this.#reportIfIdle()
@@ -174,8 +179,9 @@ export class Side {
   /** Changes whenever the stack logs, an agent does anything but monitor, or a host loses power. */
   #activity(): string {
     this.#readCalls()
-    const sizeOf = (host: Host) => statSync(host.disk(`log/${this.#driver.log}`), { throwIfNoEntry: false })?.size
-    return [this.#actionCount, ...this.#powered().map(sizeOf)].join()
+    for (const [host, newLines] of this.#logs)
+      this.#lineCount += newLines().filter(line => this.#driver.reads(host, line)).length
+    return [this.#actionCount, this.#lineCount, this.#powered().length].join()
   }
 
   /** Returns the instances that have been monitored. */

@@ -87,7 +87,10 @@ export function cibScenarios(folder: string, home: string, { type, where }: Sess
         const before = await type('cib --history')
         await Promise.all([nodes.node('beta').stop(), nodes.node('gamma').stop()])
         await expect('alpha has no quorum', now => !now.quorate)
-        await type('resources --disable site', { code: 1, prints: [/: this partition has no quorum\n/] })
+        await type('resources --disable site', {
+          code: 1,
+          prints: [/: this partition has no quorum\. .*muster quorum --expected/],
+        })
         await Promise.all([nodes.node('beta').start(), nodes.node('gamma').start()])
         await expect(
           'all are back',

@@ -4,7 +4,7 @@ import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type PlacementChange, placementChanges, placementLines } from '../../report/placement-changes.ts'
 import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
-import { defaultWaitMs } from '../../runtime/protocol/operator-requests.ts'
+import { defaultWaitMs, quorumAdvice } from '../../runtime/protocol/operator-requests.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
@@ -106,7 +106,7 @@ export async function checkedCib(file: string): Promise<string> {
 }
 
 export function requireQuorum(live: Element): void {
-  if (live.attributes['have-quorum'] !== '1') throw new Refusal('this partition has no quorum')
+  if (live.attributes['have-quorum'] !== '1') throw new Refusal(`this partition has no quorum. ${quorumAdvice}`)
 }
 
 export const timeoutMsOf = ({ timeout }: ChangeOptions): number =>

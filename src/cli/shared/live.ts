@@ -13,7 +13,10 @@ export type Ask = <Answer>(request: NodeRequest, timeoutMs?: number) => Promise<
 /** No node answers. */
 export class Unreachable extends Error {}
 
-/** This exceeds the time for which a node tries to make a change. */
+/**
+ * After this time without an answer, the client checks that the node is alive, and then waits again. The node limits each request itself,
+ * by a time that depends on its token and consensus timeouts.
+ */
 export const requestTimeoutMs = 35_000
 
 export function nodeAt(state: string): Ask {
@@ -21,11 +24,18 @@ export function nodeAt(state: string): Ask {
   return async <Answer>(request: NodeRequest, timeoutMs = requestTimeoutMs) => {
     try {
       if (user) await checkAccess(state, user)
-      return (await ask(controlPath(state), request, timeoutMs)) as Answer
+      return (await ask(controlPath(state), request, timeoutMs, () => isAlive(state))) as Answer
     } catch (error) {
       throw error instanceof Refusal ? error : new Unreachable(`${state}: ${(error as Error).message}`)
     }
   }
+}
+
+function isAlive(state: string): Promise<boolean> {
+  return ask(controlPath(state), { do: 'status' }).then(
+    () => true,
+    error => error instanceof Refusal,
+  )
 }
 
 /** Rejects if the CIB's ACLs apply to the user on whose behalf this runs. A node without a CIB has none. */

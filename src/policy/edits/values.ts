@@ -33,6 +33,8 @@ export interface SectionPair extends Pair {
   readonly node?: string | undefined
   /** The id of its set. By default the pair is changed in every set that contains it and has no rule. */
   readonly set?: string | undefined
+  /** Only the pair with this id is changed, and a new pair gets it. */
+  readonly id?: string | undefined
 }
 
 /** Sets a parameter or meta-attribute. As with crm_resource, a parameter that a clone lacks is set on the cloned resource. */
@@ -66,12 +68,13 @@ export function withPair(root: Element, pair: SectionPair, label: string = pair.
 
   function changed(owner: Element): Element {
     const sets = childrenOf(owner, kind).filter(set => (setId ? idOf(set) === setId : isPlain(set)))
-    const found = sets.flatMap(set => set.children.filter(isPairNamed(name)))
+    const found = sets.flatMap(set => set.children.filter(isPairNamed(name, pair.id)))
     if (found.length > 0 || value === null)
       return found.every(one => one.attributes.value === value) ? owner : assigned(owner, sets, pair)
     const old = sets.find(set => idOf(set) === id) ?? (section === 'crm_config' && !setId ? undefined : sets[0])
     const set = old ?? element(kind, { id: setId || freshId(root, id, root) })
-    const added = element('nvpair', { id: freshId(root, `${set.attributes.id ?? id}-${label}`, root), name, value })
+    const pairId = pair.id ?? freshId(root, `${set.attributes.id ?? id}-${label}`, root)
+    const added = element('nvpair', { id: pairId, name, value })
     return withChild(owner, old, withChild(set, undefined, added))
   }
 
@@ -130,17 +133,21 @@ function withOwnPair(
 }
 
 /** Changes or deletes the pair in those of these sets that contain it. */
-function assigned(owner: Element, sets: readonly Element[], { name, value }: Pair): Element {
+function assigned(
+  owner: Element,
+  sets: readonly Element[],
+  { name, value, id }: Pair & Pick<SectionPair, 'id'>,
+): Element {
   const changed = (one: Element): Element[] =>
-    !isPairNamed(name)(one) ? [one] : value === null ? [] : [{ ...one, attributes: { ...one.attributes, value } }]
+    !isPairNamed(name, id)(one) ? [one] : value === null ? [] : [{ ...one, attributes: { ...one.attributes, value } }]
   const children = owner.children.map(set =>
     sets.includes(set) ? { ...set, children: set.children.flatMap(changed) } : set,
   )
   return { ...owner, children }
 }
 
-function isPairNamed(name: string): (element: Element) => boolean {
-  return one => one.name === 'nvpair' && one.attributes.name === name
+function isPairNamed(name: string, id?: string): (element: Element) => boolean {
+  return one => one.name === 'nvpair' && one.attributes.name === name && (id === undefined || idOf(one) === id)
 }
 
 /** Whether a set applies unconditionally, and is no reference to another set. */

@@ -1,3 +1,4 @@
+import type { Cib } from '../../../gen/policy/cib.ts'
 import { healthScore } from '../../../gen/policy/constraints/health.ts'
 import type { Host, Work_ } from '../../../gen/policy/state.ts'
 import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
@@ -26,7 +27,10 @@ export function nodeList(work: Work_): readonly string[] {
 /** The state of each node in words. */
 export function nodeStates(work: Work_): readonly string[] {
   const busy = new Set(work.resources.items.flatMap(one => one.active.items))
-  return work.hosts.items.map((host, at) => stateOf(host, busy.has(at)) + remarks(healthOf(work, at)))
+  return work.hosts.items.map((host, at) => {
+    const health = healthOf(work.cib, at)
+    return stateOf(host, busy.has(at)) + remarks(health !== undefined && `health is ${health.toUpperCase()}`)
+  })
 }
 
 function stateOf({ unclean, online, pending, standby, maintenance, failStandby }: Host, busy: boolean): string {
@@ -37,8 +41,8 @@ function stateOf({ unclean, online, pending, standby, maintenance, failStandby }
   return maintenance ? 'maintenance' : 'online'
 }
 
-/** A number counts as the colour whose score it does not exceed. */
-function healthOf({ cib }: Work_, host: number): string | false {
+/** Undefined for a healthy node, and without a health strategy. A number counts as the colour whose score it does not exceed. */
+export function healthOf(cib: Cib, host: number): 'red' | 'yellow' | undefined {
   const settings = merged(cib.settings, emptyContext)
   const strategy = textValue(settings, 'node-health-strategy', 'none')
   const scoreOf = (colour: string) => healthScore(settings, strategy, readingOf(colour))
@@ -50,5 +54,5 @@ function healthOf({ cib }: Work_, host: number): string | false {
           healthScore(settings, strategy, value) <= scoreOf(colour) &&
           value.text !== 'yellow'),
     )
-  return strategy !== 'none' && (is('red') ? 'health is RED' : is('yellow') && 'health is YELLOW')
+  return strategy === 'none' ? undefined : (['red', 'yellow'] as const).find(is)
 }

@@ -65,14 +65,25 @@ export async function openControl(path: string, served: ControlHandlers): Promis
 /** The node answered the request with an error. */
 export class Refusal extends Error {}
 
-/** Sends one request to a node. Rejects if no node listens, if the connection is idle for `ms`, or with a `Refusal`. */
-export function ask(path: string, request: { readonly do: string }, ms = 5000): Promise<Json> {
+/**
+ * Sends one request to a node. Rejects if no node listens, with a `Refusal`, or if the connection is idle for `ms`, unless `keepWaiting`
+ * then resolves with true.
+ */
+export function ask(
+  path: string,
+  request: { readonly do: string },
+  ms = 5000,
+  keepWaiting?: () => Promise<boolean>,
+): Promise<Json> {
   return new Promise((resolve, reject) => {
     checkPath(path)
     const socket = connectTrusted({ path })
     let text = ''
     socket.setEncoding('utf8')
-    socket.setTimeout(ms, () => socket.destroy(new Error(`no answer in ${ms} ms`)))
+    socket.setTimeout(ms).on('timeout', async () => {
+      if (await keepWaiting?.()) socket.setTimeout(ms)
+      else socket.destroy(new Error(`no answer in ${ms} ms`))
+    })
     socket.on('connect', () => socket.write(`${JSON.stringify(request)}\n`))
     socket.on('data', (more: string) => {
       text += more

@@ -22,6 +22,8 @@ import type { Ports } from './ports.ts'
 /** One incarnation of a node, from its start until it stops, crashes or halts. */
 export interface Host {
   readonly node: Node
+  /** The node with the settings that reloads have given it. */
+  readonly configured: () => Node
   /** The state after the last step, or the initial state before `start`. */
   readonly state: () => NodeState
   /**
@@ -229,6 +231,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
 
   return {
     node,
+    configured: () => configured,
     state: () => state,
     stepTime: () => readAt ?? ports.now(),
     halted: () => halted,

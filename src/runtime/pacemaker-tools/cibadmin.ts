@@ -14,6 +14,7 @@ const options = {
   modify: '-M --modify',
   delete: '-D --delete',
   upgrade: '-u --upgrade',
+  bump: '-B --bump',
   scope: '-o --scope=',
   xpath: '-A --xpath=',
   text: '-X --xml-text=',
@@ -27,12 +28,14 @@ const operations = { replace: replaced, create: created, modify: modified, delet
 
 export const cibadmin: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const command = lastOf(call, 'query', 'patch', 'replace', 'create', 'modify', 'delete', 'upgrade')
-  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -Q, -P, -R, -C, -M, -D and -u')
+  const command = lastOf(call, 'query', 'patch', 'replace', 'create', 'modify', 'delete', 'upgrade', 'bump')
+  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -Q, -P, -R, -C, -M, -D, -u and -B')
   const selection = { scope: pathOf(flags.scope), xpath: flags.xpath }
   if (command === 'query') return query(selection, target)
   const cluster = target.cluster()
   if (command === 'upgrade') return cluster.edit({ summary: 'upgrade the schema', change: upgraded })
+  // A copy counts as a change, and so gets the next epoch.
+  if (command === 'bump') return cluster.edit({ summary: 'bump the epoch', change: root => ({ ...root }) })
   if (command === 'delete' && flags.xpath !== undefined)
     return cluster.edit({ summary: `delete ${flags.xpath}`, change: root => deleted(root, element(''), selection) })
 

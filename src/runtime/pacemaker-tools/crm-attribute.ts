@@ -1,5 +1,6 @@
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { withNodeUtilization } from '../../policy/edits/values.ts'
+import { matchPattern } from '../../policy/patterns.ts'
 import { exit, ToolError } from './exit.ts'
 import type { Parsed } from './options.ts'
 import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
@@ -16,6 +17,8 @@ const options = {
   ...shared,
   name: '-n --name --attr-name=',
   promotion: '-p --promotion?',
+  id: '-i --id --attr-id=',
+  pattern: '-P --pattern=',
   set: '-s --set-name=',
   default: '-d --default=',
   utilization: '-z --utilization',
@@ -53,27 +56,36 @@ const setKinds = {
 type Section = keyof typeof setKinds
 
 async function run(command: Command | undefined, flags: Flags, target: Target): Promise<string> {
-  const { name, set } = flags
+  const { set, id, pattern } = flags
   const section = sectionOf(flags)
   const holder = holderOf(section, flags, target)
   const node = holder?.attributes.uname
-  const found = pairsIn(section, holder, flags, target).filter(one => name === undefined || one.name === name)
+  const found = selected(pairsIn(section, holder, flags, target), flags)
   if (command === undefined || command === 'query') return query(section, found, flags)
 
-  if (!name) throw new ToolError(exit.usage, '--name is required')
-  if (found.length > 1) throw new ToolError(exit.multiple, `${name} is in several sets: choose one with --set-name`)
   const value = command === 'delete' ? null : literal(flags.update ?? '')
-  const cluster = target.cluster()
-  if (section === 'status') {
-    await cluster.setTransient({ node: node ?? '', name, value, private: undefined, dampen: undefined })
+  const setTransient = (name: string): Promise<void> =>
+    target.cluster().setTransient({ node: node ?? '', name, value, private: undefined, dampen: undefined })
+  if (pattern !== undefined) {
+    if (section !== 'status')
+      throw new ToolError(exit.usage, '--pattern changes only attributes with --lifetime reboot')
+    for (const one of found) await setTransient(one.name ?? '')
     return ''
   }
+  const name = flags.name ?? (id !== undefined && command === 'update' ? found[0]?.name : undefined)
+  if (!name) throw new ToolError(exit.usage, '--name is required')
+  if (found.length > 1)
+    throw new ToolError(exit.multiple, `${name} is in several sets: choose one with --set-name or --id`)
+  if (section === 'status') return setTransient(name).then(() => '')
+  const cluster = target.cluster()
+  if ('utilization' in flags && id !== undefined)
+    throw new ToolError(exit.unimplemented, '--id is not supported for changes of utilization attributes')
   if ('utilization' in flags)
     await cluster.edit({
       summary: `set utilization ${name} of ${node}`,
       change: root => withNodeUtilization(root, node ?? '', { name, value }),
     })
-  else await cluster.setPermanent({ section, node, set, name, value })
+  else await cluster.setPermanent({ section, node, set, id, name, value })
   if (value !== null || !found[0] || 'quiet' in flags) return ''
   const where = `id=${found[0].id}${set === undefined ? '' : ` set=${set}`}`
   return `Deleted ${section} ${node === undefined ? 'option' : 'attribute'}: ${where} name=${name}\n`
@@ -104,6 +116,21 @@ function holderOf(section: Section, flags: Flags, target: Target): Element | und
 
 type Pair = Element['attributes']
 
+/** As in Pacemaker, a pattern overrides a name. */
+function selected(pairs: readonly Pair[], { name, id, pattern }: Flags): readonly Pair[] {
+  // A leading exclamation mark inverts only the patterns of constraints.
+  const matches =
+    pattern === undefined
+      ? undefined
+      : matchPattern(
+          pattern.replace(/^!/, '[!]'),
+          pairs.map(one => one.name ?? ''),
+        )
+  return pairs.filter(
+    (one, at) => (matches?.[at] ?? (name === undefined || one.name === name)) && (id === undefined || one.id === id),
+  )
+}
+
 function pairsIn(section: Section, holder: Element | undefined, flags: Flags, target: Target): readonly Pair[] {
   // The controller stores fail counts separately from the attributes that agents set.
   if (section === 'status' && /^(?:fail-count|last-failure)-/.test(flags.name ?? '')) {
@@ -116,7 +143,9 @@ function pairsIn(section: Section, holder: Element | undefined, flags: Flags, ta
       .cluster()
       .attributes()
       .flatMap(({ node, name, written: value }) =>
-        node === holder?.attributes.uname && value !== null ? [{ name, value }] : [],
+        node === holder?.attributes.uname && value !== null
+          ? [{ id: `status-${holder.attributes.id}-${name}`, name, value }]
+          : [],
       )
   return childrenOf(holder, 'utilization' in flags ? 'utilization' : setKinds[section])
     .filter(set => flags.set === undefined || set.attributes.id === flags.set)
@@ -128,7 +157,9 @@ function query(section: Section, found: readonly Pair[], flags: Flags): string {
   if (pairs.length === 0) throw new ToolError(exit.noSuchObject, `${section} has no ${flags.name ?? 'attributes'}`)
   return pairs
     .map(({ name = '', value = '' }) =>
-      'quiet' in flags ? `${value}\n` : `scope=${section}  name=${name} value=${value}\n`,
+      'quiet' in flags
+        ? `${value}\n`
+        : `scope=${section} ${flags.id === undefined ? '' : `id=${flags.id}`} name=${name} value=${value}\n`,
     )
     .join('')
 }

@@ -4,6 +4,7 @@ import { instancesOf } from '../../policy/edits/instances.ts'
 import { activeNodes, manualConstraints } from '../../policy/edits/placement.ts'
 import { idOf } from '../../policy/edits/tree.ts'
 import { exit, ToolError } from './exit.ts'
+import { forceAction, forceOptions } from './force-action.ts'
 import type { Parsed } from './options.ts'
 import { getValue, requireResource, setValue } from './resource-values.ts'
 import { defineTool, findNode, lastOf, literal, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
@@ -20,6 +21,7 @@ const commands = {
   refresh: '-R --refresh',
   restart: '--restart',
   wait: '--wait',
+  ...forceOptions,
 }
 const options = {
   ...commands,
@@ -64,9 +66,17 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
       return getValue(resource, kind, flags.get ?? '', target)
     case 'set':
       if (!flags.value) throw new ToolError(exit.usage, '--parameter-value is required')
-      return report(await setValue(resource, kind, { name: flags.set ?? '', value: literal(flags.value) }, target))
+      return report(
+        await setValue(
+          resource,
+          kind,
+          { name: flags.set ?? '', value: literal(flags.value) },
+          'force' in flags,
+          target,
+        ),
+      )
     case 'delete':
-      return report(await setValue(resource, kind, { name: flags.delete ?? '', value: null }, target))
+      return report(await setValue(resource, kind, { name: flags.delete ?? '', value: null }, 'force' in flags, target))
     case 'locate':
       return locate(resource, flags, target)
     case 'restart':
@@ -74,8 +84,16 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
         throw new ToolError(exit.noSuchObject, `${resource} is not active, so it cannot be restarted`)
       await target.cluster().ask({ do: 'resources-restart', resource, node, timeout: timeoutOf(flags.timeout) })
       return ''
-    default:
+    case 'move':
+    case 'ban':
+      if (node === undefined) return report(await place('ban', resource, nodeToLeave(resource, target), flags, target))
       return report(await place(command, resource, node, flags, target))
+    case 'clear':
+      return report(await place(command, resource, node, flags, target))
+    default: {
+      const limits = { checkLevel: flags['force-check'], timeout: timeoutOf(flags.timeout), force: 'force' in flags }
+      return forceAction({ option: command, resource, ...limits }, target)
+    }
   }
 })
 
@@ -107,6 +125,16 @@ function locate(resource: string, flags: Flags, target: Target): string | Output
   )
   if (lines.length > 0) return [...new Set(lines)].join('')
   return { code: exit.ok, stdout: '', stderr: `resource ${resource} is NOT running\n` }
+}
+
+/** The node from which a move or ban without `--node` bans a resource: its only node, or that of its only promoted instance. */
+function nodeToLeave(resource: string, target: Target): string {
+  const root = target.withStatus()
+  const active = activeNodes(root, { resource })
+  const promoted = instancesOf(root, resource).flatMap(one => (one.instance.role === promotedRole ? one.nodes : []))
+  const [only, ...more] = active.length === 1 ? active : promoted
+  if (only !== undefined && more.length === 0) return only
+  throw new ToolError(exit.usage, `${resource} is active on ${active.length} nodes: name one with --ban --node`)
 }
 
 async function place(

@@ -15,6 +15,7 @@ export const exit = {
   old: 103,
   noSuchObject: 105,
   noQuorum: 106,
+  unsafe: 107,
   exists: 108,
   multiple: 109,
   timeout: 124,

@@ -1,7 +1,8 @@
 import { type About, emptyContext } from '../../../gen/policy/values.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
-import { type Pair, type ValueSet, withValue } from '../../policy/edits/values.ts'
+import { idOf, isClone, lineageOf, membersOf } from '../../policy/edits/tree.ts'
+import { ownValue, type Pair, type ValueSet, withValue } from '../../policy/edits/values.ts'
 import { textsOf } from '../../policy/parameters.ts'
 import { type Configured, resourcesOf } from '../../policy/resources.ts'
 import { asChange } from '../resources/operator/edits.ts'
@@ -11,9 +12,22 @@ import type { Output, Target } from './tool.ts'
 /** As in Pacemaker, a missing value is not an error. */
 export function getValue(resource: string, kind: ValueSet, name: string, target: Target): string | Output {
   const { document, lineage } = find(target.configuration(), resource)
-  const value = inheritedValue(document, lineage, kind, name)
+  const value = inheritedValues(document, lineage, kind).get(name)
   if (value !== undefined) return `${value}\n`
   return { code: exit.ok, stdout: '', stderr: `Attribute '${name}' not found for '${resource}'\n` }
+}
+
+/** The meta-attributes of a primitive, including inherited ones, and its agent, as in `ocf:heartbeat:Dummy`. */
+export function metaAttributesOf(
+  resource: string,
+  target: Target,
+): { readonly meta: ReadonlyMap<string, string>; readonly agent: string } {
+  const { document, lineage } = find(target.configuration(), resource)
+  const { class: standard, provider, type } = (lineage[0] as Configured).entry
+  return {
+    meta: inheritedValues(document, lineage, 'meta_attributes'),
+    agent: [standard, provider, type].filter(Boolean).join(':'),
+  }
 }
 
 /** Throws if there is no such resource. */
@@ -36,25 +50,46 @@ function find(root: Element, id: string): { readonly document: Document; readonl
   return { document, lineage }
 }
 
-function inheritedValue(
+function inheritedValues(
   document: Document,
   lineage: readonly Configured[],
   kind: ValueSet,
-  name: string,
-): string | undefined {
+): ReadonlyMap<string, string> {
   const { class: standard, provider, type } = (lineage[0] as Configured).entry
   const about = { ...emptyContext, class: standard, provider, type } as About
   const holders = [...lineage.map(one => one.element), within(document.configuration, 'rsc_defaults')]
-  return holders.map(holder => textsOf(document, holder, kind, about).get(name)).find(value => value !== undefined)
+  return new Map(holders.toReversed().flatMap(holder => [...textsOf(document, holder, kind, about)]))
 }
 
-/** Returns the report of crm_resource. */
+/** Returns the report of crm_resource. With `force`, a meta-attribute is changed on exactly this resource. */
 export async function setValue(
   resource: string,
   kind: ValueSet,
-  { name, value }: Pair,
+  pair: Pair,
+  force: boolean,
   target: Target,
 ): Promise<string> {
+  const holders =
+    kind === 'meta_attributes' && !force ? metaHolders(target.configuration(), resource, pair.name) : [resource]
+  let report = ''
+  for (const holder of holders) report += await setOwnValue(holder, kind, pair, target)
+  return report
+}
+
+/**
+ * The resources on which crm_resource changes a meta-attribute, so that no inner value overrides the change. A clone and its resource
+ * share one value, which is the clone's unless the resource already has it. In a group, every value that exists is changed.
+ */
+function metaHolders(root: Element, resource: string, name: string): readonly string[] {
+  const [named, parent] = lineageOf(root, resource)
+  const has = (one: Element): boolean => ownValue(one, 'meta_attributes', name) !== undefined
+  if (parent && isClone(parent)) return [idOf(has(named) ? named : parent)]
+  const members = membersOf(named)
+  const holders = (isClone(named) ? members.filter(one => one.name === 'primitive') : [...members, named]).filter(has)
+  return holders.length > 0 ? holders.map(idOf) : [resource]
+}
+
+async function setOwnValue(resource: string, kind: ValueSet, { name, value }: Pair, target: Target): Promise<string> {
   const stored = (): { readonly set: string | undefined; readonly id: string | undefined } | undefined =>
     childrenOf(find(target.configuration(), resource).lineage[0]?.element, kind).flatMap(set =>
       set.children.flatMap(({ attributes: a }) => (a.name === name ? [{ set: set.attributes.id, id: a.id }] : [])),

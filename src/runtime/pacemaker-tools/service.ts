@@ -7,6 +7,7 @@ import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { readRequest } from '../protocol/request.ts'
 import { attributesOf } from '../resources/attributes.ts'
+import { byHand } from '../resources/by-hand.ts'
 import type { Editor, EditRequest, Refused } from '../resources/cib/editor.ts'
 import { entryIn, nameIn } from '../resources/cluster.ts'
 import { type ResourceContext, seconds } from '../resources/context.ts'
@@ -28,8 +29,10 @@ export function withTools(
   handlers: Handlers,
   editor: Editor,
   { node, state }: RequestsOptions,
-  { cluster, system }: ResourceContext,
+  context: ResourceContext,
 ): Handlers {
+  const { cluster, system } = context
+  const manual = byHand(context)
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
   const trees = new WeakMap<Configuration, Element>()
 
@@ -77,6 +80,7 @@ export function withTools(
       setTransient: async change => void (await ask({ do: 'attribute-set', ...change }, client)),
       setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change }, client)),
       edit,
+      byHand: manual,
       ask: request => ask(request, client),
     }
   }

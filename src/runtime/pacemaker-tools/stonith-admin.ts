@@ -1,3 +1,4 @@
+import { codes, statuses } from '../resources/agents/operation.ts'
 import { exit, ToolError } from './exit.ts'
 import { historyLine } from './fencing-line.ts'
 import { defineTool, findNode, lastOf, type Target, type Tool } from './tool.ts'
@@ -9,6 +10,9 @@ const options = {
   confirm: '-C --confirm=',
   history: '-H --history=',
   devices: '-L --list-registered',
+  able: '-l --list=',
+  query: '-Q --query=',
+  targets: '-s --list-targets=',
   // pcs refuses its history commands unless --help lists these two. Every node has the whole history, so -b has no effect.
   broadcast: '-b --broadcast',
   cleanup: '-c --cleanup',
@@ -16,23 +20,39 @@ const options = {
 
 export const stonithAdmin: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const command = lastOf(call, 'off', 'reboot', 'confirm', 'history', 'devices')
-  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -F, -B, -C, -H and -L')
+  const command = lastOf(call, 'off', 'reboot', 'confirm', 'history', 'devices', 'able', 'query', 'targets')
+  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -F, -B, -C, -H, -L, -l, -Q and -s')
   if ('cleanup' in flags) throw new ToolError(exit.unimplemented, 'the fencing history cannot be cleaned up')
-  if (command === 'devices') {
-    const devices = select(target.configuration(), "//primitive[@class='stonith']")
-    return counted(
-      devices.map(one => one.attributes.id ?? ''),
-      'fence device',
-    )
-  }
+  if (command === 'devices') return counted(devicesOf(target), 'fence device')
   const named = flags[command] ?? ''
+  if (command === 'query' || command === 'targets') return askDevice(named, command, target)
   const node = findNode(target.configuration(), named)?.attributes.uname ?? named
+  if (command === 'able') return counted(await target.cluster().byHand.devicesFor(node), 'fence device')
   if (command === 'history') return history(target, node, 'verbose' in flags)
   if (command === 'confirm') await target.cluster().ask({ do: 'resources-confirm-fenced', node })
   else await target.cluster().ask({ do: 'fence', node, action: command })
   return ''
 })
+
+function devicesOf(target: Target): readonly string[] {
+  return select(target.configuration(), "//primitive[@class='stonith']").map(one => one.attributes.id ?? '')
+}
+
+/** Runs the `monitor` or the `list` action of a device on this node. */
+async function askDevice(resource: string, command: 'query' | 'targets', target: Target): Promise<string> {
+  if (!devicesOf(target).includes(resource))
+    throw new ToolError(exit.noSuchObject, `there is no fence device ${resource}`)
+  const task = command === 'query' ? 'monitor' : 'list'
+  // Without an interval a monitor is a probe, which does not call the device.
+  const { status, code, reason, stdout } = await target.cluster().byHand.run({ resource, task, interval: 1 })
+  if (status !== statuses.done || code !== codes.ok)
+    throw new ToolError(exit.error, `${task} of ${resource} failed${reason ? `: ${reason}` : ''}`)
+  if (command === 'query') return ''
+  return counted(
+    stdout.split(/[\s,;]+/).filter(word => !/^(?:on|off|)$/i.test(word)),
+    'fence target',
+  )
+}
 
 /** Without --verbose, lists only the pending actions and the last success. */
 function history(target: Target, node: string, verbose: boolean): string {

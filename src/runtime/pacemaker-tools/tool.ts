@@ -4,6 +4,7 @@ import type { Json } from '../../trace/values.ts'
 import type { Request } from '../protocol/request.ts'
 import { versionText } from '../protocol/tool-requests.ts'
 import type { TransientAttribute } from '../resources/attributes.ts'
+import type { ByHand } from '../resources/by-hand.ts'
 import { accessDenied } from '../resources/cib/access.ts'
 import type { EditRequest } from '../resources/cib/editor.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
@@ -45,6 +46,7 @@ export interface LiveCluster {
   readonly setPermanent: (change: PermanentChange) => Promise<void>
   /** The output contains the warnings about the change. */
   readonly edit: (request: EditRequest) => Promise<Output>
+  readonly byHand: ByHand
   /** Sends a request to the handlers of the control socket. */
   readonly ask: (request: { readonly do: Request['do']; readonly [field: string]: unknown }) => Promise<Json>
 }
@@ -67,6 +69,7 @@ interface PermanentChange {
   readonly section: 'nodes' | 'crm_config' | 'rsc_defaults' | 'op_defaults'
   readonly node: string | undefined
   readonly set: string | undefined
+  readonly id: string | undefined
   readonly name: string
   readonly value: string | null
 }

@@ -24,7 +24,8 @@ async function run(): Promise<Output> {
   const cib = await call(socket, 'cibadmin', ['--query'])
   if (cib.absent) return runOriginal({})
   if (!isQuery(tool, args)) return own
-  return cib.code === exit.ok ? runOnCopy(cib.stdout) : cib
+  if (cib.code !== exit.ok) return cib
+  return runOnCopy(tool === 'crm_mon' ? (await import('./stack-details.ts')).withStackDetails(cib.stdout) : cib.stdout)
 }
 
 function runOnCopy(cib: string): Output {

@@ -28,6 +28,7 @@ export const cibVerbs = {
     section: text('nodes, crm_config, rsc_defaults or op_defaults', /^(?:nodes|crm_config|(?:rsc|op)_defaults)$/),
     node: optional(text('a node name or id')),
     set: optional(printableName),
+    id: optional(printableName),
     name: printableName,
     value: nullable(value),
   },

@@ -51,3 +51,6 @@ export const fenceVerbs = {
   fence: { node: text('a node name or id', /^.{1,255}$/), action: optional(text('reboot or off', /^(?:reboot|off)$/)) },
   'fence-history': {},
 } satisfies Verbs
+
+/** Follows the refusal of a change in a partition without quorum. */
+export const quorumAdvice = 'If you have made sure that the other nodes are off: muster quorum --expected VOTES'

@@ -115,7 +115,7 @@ export function fencing({ cluster, here, executor, sendSignal, log }: ResourceCo
 const metadataTimeout = 10_000
 
 /** Caches the actions of each fence agent. The metadata is read again until it lists an action. */
-function readingMetadata(executor: Executor): ActionsOf {
+export function readingMetadata(executor: Executor): ActionsOf {
   const known = new Map<string, readonly string[]>()
   return async type => {
     if (known.has(type)) return known.get(type)

@@ -16,6 +16,7 @@ import { findNode } from '../../policy/edits/tree.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
+import { quorumAdvice } from '../protocol/operator-requests.ts'
 import type { ResourceRequest } from '../protocol/request.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
@@ -23,6 +24,7 @@ import { entryIn, type Member, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
+import { stableRingMs } from './patience.ts'
 import { type ResourceStatus, resourcesStatus } from './status.ts'
 import { versionNotes } from './versions.ts'
 
@@ -38,6 +40,8 @@ export interface Requests extends Listener {
 export interface RequestsOptions {
   readonly node: Node
   readonly state: () => NodeState
+  /** How long a request waits for the ring, in milliseconds. */
+  readonly patience: () => number
   /** The nodes that corosync.conf currently lists. */
   readonly members: () => readonly Member[]
 }
@@ -45,11 +49,13 @@ export interface RequestsOptions {
 export type Result = { readonly done: true } | Refused
 type TicketRequest = Extract<ResourceRequest, { readonly do: 'resources-ticket' }>
 
-const timeoutMs = 15_000
 const unconfirmed = 'the request was not confirmed by all members, and may still take effect: check, and try again'
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
-export function createRequests({ node, state, members }: RequestsOptions, context: ResourceContext): Requests {
+export function createRequests(
+  { node, state, members, patience }: RequestsOptions,
+  context: ResourceContext,
+): Requests {
   const { cluster, sendSignal, system } = context
   const waiting = new Map<number, (done: boolean | 'stale') => void>()
   /** For each ticket, the last completed request and the ring on which it completed. */
@@ -57,7 +63,10 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
   let count = 0
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
   const nodes = () => membersFor(members(), controller())
-  const editor = createEditor({ node, state, members: nodes, revise: edit => order('Revise', { edit }) }, context)
+  const editor = createEditor(
+    { node, state, patience, members: nodes, revise: edit => order('Revise', { edit }) },
+    context,
+  )
 
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
     const [mixed] = versionNotes(node, state())
@@ -66,6 +75,8 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
     const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | 'stale'>(resolve => waiting.set(id, resolve))
     sendSignal(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
+    // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
+    const timeoutMs = 'ticket' in fields ? stableRingMs : patience()
     const done = await awaitWithTimeout(system.clock, timeoutMs, answer)
     waiting.delete(id)
     if (done === 'stale') return { error: 'the CIB has changed meanwhile', stale: true }
@@ -74,7 +85,7 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
     const slow = done === undefined && controller().phase === 'Acting' && controller().ring.seq === ring.seq
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
     if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
-    return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}` }
+    return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}. ${quorumAdvice}` }
   }
 
   function withNode(name: string, then: (id: NodeId) => Result | Promise<Result>): Result | Promise<Result> {

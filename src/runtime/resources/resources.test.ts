@@ -4,6 +4,7 @@ import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { ActionResult, Fencing, Operation } from './agents/operation.ts'
+import { patienceOf } from './patience.ts'
 import { createResources, type Resources } from './resources.ts'
 import { cib, clusterIn, job, members, trial } from './testing/cib.ts'
 
@@ -17,7 +18,9 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     fence: { status: 0, code: 0 },
   }
   let cluster: Cluster = clusterIn(text)
-  const node = { self: 1, stack: { name: 'S', machines: [{ name: 'Controller' }] } } as unknown as Node
+  const totem = { token: 8_000, consensus: 9_600 }
+  const machines = [{ name: 'Controller' }, { name: 'Evs' }]
+  const node = { self: 1, stack: { name: 'S', machines }, contexts: [{}, { config: totem }] } as unknown as Node
   const controller = {
     phase: 'Acting',
     steps: mapOf([]),
@@ -27,11 +30,13 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     ring: rec({ rep: 1, seq: 1 }),
     members: setOf([1]),
     vacant: mapOf([]),
+    attributes: mapOf([]),
     quorate: false,
   }
   const resources: Resources = createResources({
     node,
     members: () => members,
+    patience: () => patienceOf(node),
     state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState,
     folder: 'unused',
     stop: () => logged.push('stopped'),
@@ -136,13 +141,17 @@ describe('an order', () => {
     const { resources, emit } = stage()
     const answer = resources.ask({ do: 'resources-ticket', ticket: 'shop', granted: true })
     emit('Answer', { id: 1, done: false })
-    expect(await answer).toEqual({ error: 'this partition has no quorum' })
+    expect(await answer).toEqual({
+      error: expect.stringMatching(/^this partition has no quorum\. .*muster quorum --expected/),
+    })
   })
-  test('is withdrawn when no ring confirms it, with an unknown outcome', async () => {
+  test('waits through two membership changes, and is then withdrawn with an unknown outcome', async () => {
     const { resources, inputs, controller } = stage()
     controller.quorate = true
     const answer = resources.ask(confirm)
-    await vi.advanceTimersByTimeAsync(15_000)
+    await vi.advanceTimersByTimeAsync(2 * 17_600 + 14_999)
+    expect(inputs.map(one => one.kind)).toEqual(['Ask'])
+    await vi.advanceTimersByTimeAsync(1)
     expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
     expect(inputs.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
   })

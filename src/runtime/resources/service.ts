@@ -8,6 +8,7 @@ import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
+import { patienceOf } from './patience.ts'
 import { createResources, type WithTools } from './resources.ts'
 
 export interface ResourceServiceOptions {
@@ -21,7 +22,7 @@ export interface ResourceServiceOptions {
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, state, sendSignal, sendBefore }: Host,
+  { node, configured, state, sendSignal, sendBefore }: Host,
   { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
@@ -54,6 +55,7 @@ export function resourceService(
   })
   return createResources({
     node,
+    patience: () => patienceOf(configured()),
     state,
     sendSignal,
     executor,

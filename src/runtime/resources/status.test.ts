@@ -6,10 +6,11 @@ import { asFenced, asLost, asOnline } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
+import { resourcesText } from '../../report/resources-text.ts'
 import { resourcesStatus } from './status.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
 
-const machines = ['Other', 'Controller'].map(name => ({ name, receives: [], hears: [], timers: [] }))
+const machines = ['Other', 'Controller', 'FenceScheduler'].map(name => ({ name, receives: [], hears: [], timers: [] }))
 const node = { self: 1, stack: { name: 'S', machines } } as unknown as Node
 const { cib: read, ...rest } = clusterIn(cib(`${trial('web')}${trial('shop')}`))
 const [alpha, beta] = read.nodes.items as [NodeEntry, NodeEntry]
@@ -18,7 +19,7 @@ const [alpha, beta] = read.nodes.items as [NodeEntry, NodeEntry]
 const ending = (own: Own, what: Job, code = 0, status = 0) =>
   ended(own, what, rec({ status, code, at: 60 }) as never, true)
 
-function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object = {}) {
+function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object = {}, scheduler?: object) {
   const cluster = rec({ ...rest, cib: rec({ ...read, ...more, nodes: new List(nodes) }) })
   const controller = {
     phase: 'Acting',
@@ -29,10 +30,11 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     unheard: setOf([]),
     steps: mapOf([]),
     members: setOf([1, 2]),
+    attributes: mapOf([]),
     reports: mapOf([[1, rec({})]] as const),
     ...state,
   }
-  const found = resourcesStatus(node, [{}, controller as unknown as ControllerState] as unknown as NodeState)
+  const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)
   if (!found) throw new Error('no status')
   return found
 }
@@ -157,4 +159,30 @@ test('the notes explain why the cluster does nothing', () => {
   expect(notes(option('stonith-enabled', 'false'), lost)).toEqual([])
   expect(notes(option('maintenance-mode', 'true'))).toEqual([expect.stringContaining('maintenance-mode is on')])
   expect(notes(option('stop-all-resources', 'true'))).toEqual([expect.stringContaining('stop-all-resources is on')])
+})
+
+test('the node list marks a node whose health is red, if there is a health strategy', () => {
+  const pair = (name: string, value: string) => `<nvpair id="${value}" name="${name}" value="${value}"/>`
+  const node = `<node id="2" uname="beta"><instance_attributes id="a">${pair('#health-disk', 'red')}</instance_attributes></node>`
+  const textWith = (strategy: string): string => {
+    const options = `<crm_config><cluster_property_set id="o">${pair('node-health-strategy', strategy)}</cluster_property_set></crm_config>`
+    const { cib: read } = clusterIn(cib('', `<nodes>${node}</nodes>`).replace('<crm_config/>', options))
+    return resourcesText(
+      statusOf(
+        read.nodes.items.map(one => asOnline(one, emptyHistory)),
+        read,
+      ),
+    )
+  }
+  expect(textWith('migrate-on-red')).toContain('  * Health is RED: [ beta ]\n')
+  expect(textWith('none')).not.toContain('Health is')
+})
+
+test('a member that this node has fenced is offline before the next ring', () => {
+  const scheduler = {
+    rotations: mapOf([[2, rec({ failed: false, request: rec({ name: 'beta', action: 'reboot' }) })]] as const),
+  }
+  const online = [alpha, beta].map(one => asOnline(one, emptyHistory))
+  const stateWith = (...fenced: number[]) => statusOf(online, {}, { fenced: setOf(fenced) }, scheduler).nodes[1]?.is
+  expect([stateWith(), stateWith(2)]).toEqual(['unclean', 'offline'])
 })

@@ -1,6 +1,6 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Request } from '../../../gen/cluster/fencer.ts'
-import { type Cluster, satellitesOf } from '../../../gen/cluster/messages.ts'
+import { type Cluster, satellitesOf, withTransientAttributes } from '../../../gen/cluster/messages.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import type { Host } from '../../../gen/policy/state.ts'
 import { isSatellite, unpackNodes } from '../../../gen/policy/unpack/nodes.ts'
@@ -14,6 +14,7 @@ import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { heldByRestart } from '../../policy/edits/roles.ts'
 import { unameOf } from '../../policy/edits/tree.ts'
 import { textsOf } from '../../policy/parameters.ts'
+import { healthOf } from '../../policy/simulation/node-list.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { attributesOf, type TransientAttribute } from './attributes.ts'
@@ -57,6 +58,8 @@ export interface NodeStatus {
   /** `pending`: it is on the ring or is a satellite, and has not reported its resources yet. */
   readonly is: 'online' | 'standby' | 'maintenance' | 'leaving' | 'offline' | 'unclean' | 'pending'
   readonly satellite?: true
+  /** Absent if the node is healthy, or if `node-health-strategy` is `none`. */
+  readonly health?: 'red' | 'yellow'
   /** The permanent and transient attributes, as the scheduler sees them. Secrets are masked. */
   readonly attributes: Readonly<Record<string, string>>
 }
@@ -70,6 +73,8 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const nameOf = (id: NodeId): string => nameIn(replica.cluster, id)
   const rotations = [...(machineState(node, state, 'FenceScheduler')?.rotations ?? [])]
   const targets = rotations.flatMap(([, { request }]) => (request.action === 'on' ? [] : [request.name]))
+  // Fencing a member breaks the ring, so until the next ring only the node that did it knows the result.
+  const fenced = rotations.flatMap(([id]) => (members.has(id) && controller.fenced.has(id) ? [nameOf(id)] : []))
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const options = optionsOf(cib)
@@ -81,6 +86,11 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   // Between two rings the controller has the new ring, and the quorum of the old one.
   const decided = phase === 'Waiting' ? quorumReport(node, state)?.verdict : undefined
   const versions = versionNotes(node, state)
+  const scheduled = withTransientAttributes(replica.cluster, controller.attributes).cib
+  const healthAt = (at: number): Pick<NodeStatus, 'health'> => {
+    const health = healthOf(scheduled, at)
+    return health ? { health } : {}
+  }
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
     quorate: decided?.quorate ?? (phase === 'Waiting' ? quorate : cib.quorate),
@@ -90,15 +100,17 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     epoch: revision?.epoch ?? 0,
     maintenance: options.maintenance,
     fencing: options.fencing,
-    nodes: hosts.map(host => ({
+    nodes: hosts.map((host, at) => ({
       name: host.name,
-      is:
-        host.unclean && joining.includes(host.name)
+      is: fenced.includes(host.name)
+        ? 'offline'
+        : host.unclean && joining.includes(host.name)
           ? 'pending'
           : targets.includes(host.name)
             ? 'unclean'
             : stateOf(host),
       ...(remote.has(host.name) && { satellite: true }),
+      ...healthAt(at),
       attributes: attributes(host.name),
     })),
     resources: resourceStatuses(replica.cluster, hosts),
@@ -113,9 +125,10 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
         ? ['This node has not joined the cluster yet: the states above are unknown, and it does no fencing']
         : notesOn(
             cib,
-            hosts.filter(one => !joining.includes(one.name)),
+            hosts.filter(one => !joining.includes(one.name) && !fenced.includes(one.name)),
             waits,
           )),
+      ...fenced.map(name => `${name} has been fenced. Its resources are recovered when the new ring has formed`),
       ...rotations.flatMap(([, { failed, request }]) => (failed ? [fencingFailure(request)] : [])),
       ...[...(replicator?.conflicts ?? [])].flatMap(([id, lost]) =>
         lost.items.map(one => conflictText(nameOf(id), one)),

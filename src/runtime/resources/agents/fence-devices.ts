@@ -36,6 +36,7 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
         return ended
       }
       case 'monitor':
+      case 'list':
         return runFenceAgent(agent, { action: task, parameters, timeout }, control)
       case 'meta-data':
       case 'validate-all': {

@@ -52,6 +52,7 @@ export interface RunControl {
   readonly holds: (gone: Promise<void>) => void
   /** Receives the program's standard error, whatever the outcome. */
   readonly onStderr?: (errors: string) => void
+  readonly onStdout?: (output: string) => void
   /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
   /** Logs a warning, even if the action succeeds. */
@@ -116,6 +117,7 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
       control.signal.removeEventListener('abort', cancel)
       for (const stream of [stdin, stdout, stderr]) stream?.destroy()
       control.onStderr?.(errorText())
+      control.onStdout?.(output.text())
       resolve(outcome)
     }
 

@@ -1,12 +1,13 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
+import { agentLog } from './agent-log.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
 import { type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import type { AgentSystem, RunControl } from './program.ts'
-import { notInstalled, printable, reasonPrefix } from './results.ts'
+import { notInstalled, printable } from './results.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
@@ -28,7 +29,7 @@ export interface ExecutorOptions {
   readonly tools?: string | undefined
   /** The PATH of every program that the executor runs. */
   readonly path?: string
-  /** Receives warnings, and the standard error of failed agents. */
+  /** Receives warnings, and the standard error of agents. */
   readonly log: (text: string) => void
 }
 
@@ -39,12 +40,19 @@ export interface ExecutorOptions {
 export interface Executor {
   /** Never rejects. */
   readonly run: (operation: Operation) => Promise<ActionResult>
+  /** Runs an action for an operator, beside the cluster's own actions of that resource, and returns what the agent printed. */
+  readonly runByHand?: (operation: Operation) => Promise<ManualResult>
   /** The target is fenced only if the result has status 0 and code 0. Never rejects. */
   readonly fence: (fencing: Fencing) => Promise<ActionResult>
   /** Why this agent cannot run on this node, if it cannot. */
   readonly whyMissing?: (agent: Agent) => string | undefined
   /** Cancels all running and queued actions. Later actions are cancelled at once. */
   readonly close: () => Promise<void>
+}
+
+export interface ManualResult extends ActionResult {
+  readonly stdout: string
+  readonly stderr: string
 }
 
 export const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
@@ -62,6 +70,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     ...(options.nodes !== undefined && { nodes: options.nodes }),
   }
   const actions = createActionQueue(system)
+  const logOutput = agentLog(options.log, system.clock)
   const devices = fenceDevices(paths)
   const inFlight = options.inFlight === undefined ? undefined : system.openInFlight?.(options.inFlight, options.log)
   for (const { resource, task, left, gone } of inFlight?.orphans ?? []) {
@@ -90,7 +99,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     }
   }
 
-  /** Queues an action, and logs the agent's standard error if it fails. */
+  /** Queues an action, and logs the agent's standard error. */
   async function enqueue(
     request: ActionRequest,
     parameters: Operation['parameters'],
@@ -107,7 +116,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     const conceal = concealing(parameters)
     const ended = await actions.enqueue(request, control => work({ ...control, onStderr, warn, conceal, ...recorded }))
     const succeeded = ended.status === statuses.done && !failures.includes(ended.code)
-    if (!succeeded) for (const line of lastLines(stderr)) warn(line)
+    logOutput({ resource, task, failed: !succeeded, stderr })
     return ended
   }
 
@@ -118,6 +127,24 @@ export function createExecutor(options: ExecutorOptions): Executor {
       return enqueue({ resource, task, interval, timeout }, operation.parameters, control =>
         work({ ...operation, timeout }, control),
       )
+    },
+    runByHand: async operation => {
+      const { resource, task, parameters } = operation
+      const timeout = boundedTimeout(operation.timeout)
+      const conceal = concealing(parameters)
+      const printed = { stdout: '', stderr: '' }
+      const shown = (text: string): string => text.split('\n').map(printable).join('\n')
+      const onStdout = (text: string): void => {
+        printed.stdout = shown(conceal(text))
+      }
+      const onStderr = (text: string): void => {
+        printed.stderr = shown(text)
+      }
+      const request = { resource, queue: `${resource} by hand`, task, interval: 0, timeout }
+      const ended = await actions.enqueue(request, control =>
+        work({ ...operation, timeout }, { ...control, onStdout, onStderr, conceal }),
+      )
+      return { ...ended, ...printed }
     },
     // A device fences one node at a time, but does not wait for its own monitor or start, which may hang.
     fence: fencing => {
@@ -141,14 +168,6 @@ type Work = (control: RunControl) => Promise<ActionResult>
 
 /** The exit codes that are failures. Not running, promoted and degraded are valid states. */
 const failures: readonly number[] = [1, 2, 3, 4, 5, 6, 9]
-
-function lastLines(text: string): string[] {
-  return text
-    .split('\n')
-    .filter(line => line.trim() !== '' && !line.startsWith(reasonPrefix))
-    .slice(-20)
-    .map(line => printable(line.slice(0, 500)))
-}
 
 /** Applies to an action without a timeout. It is the default of the cluster option `default-action-timeout`. */
 const defaultTimeoutMs = 20_000

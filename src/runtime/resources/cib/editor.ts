@@ -48,20 +48,20 @@ export interface Editor {
 interface EditorOptions {
   readonly node: Node
   readonly state: () => NodeState
+  /** For how many milliseconds a change is attempted. */
+  readonly patience: () => number
   /** The ring nodes that a replacement CIB must have, according to the nodelist and the current membership. */
   readonly members: () => readonly Member[]
   /** Multicasts an `Edit` of `spec/cluster/edits.mu`. It is refused as stale if its base is no longer the current revision. */
   readonly revise: (edit: Rec) => Promise<{ readonly done: true } | Refused>
 }
 
-/** No attempt begins later than this after the request. */
-const retryForMs = 15_000
 /** If preparing a change blocks the event loop for longer than this, the editor pauses for this time before sending it. */
 const maxStallMs = 200
 const maxSummaryLength = 200
 
 export function createEditor(
-  { node, state, members, revise }: EditorOptions,
+  { node, state, members, patience, revise }: EditorOptions,
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
@@ -130,12 +130,13 @@ export function createEditor(
     }
   }
 
+  /** No attempt begins after the deadline. */
   async function retry(request: EditRequest, deadline: number): Promise<EditResult> {
     while (clock.now() < deadline) {
       const result = await attempt(request)
       if (result) return result
     }
-    return { error: `other changes of the CIB came first for ${retryForMs / 1000} s: this one was not made` }
+    return { error: `other changes of the CIB came first for ${patience() / 1000} s: this one was not made` }
   }
 
   return {
@@ -147,7 +148,7 @@ export function createEditor(
       return 'error' in made ? made : { xml: printVerbatim(made.result), epoch, warnings: made.warnings }
     },
     edit: request => {
-      const deadline = clock.now() + retryForMs
+      const deadline = clock.now() + patience()
       const result = queue.then(() => retry(request, deadline))
       queue = result.catch(() => undefined)
       return result

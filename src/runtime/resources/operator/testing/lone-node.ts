@@ -13,6 +13,7 @@ import { whyMissing } from '../../agents/missing.ts'
 import type { ActionResult, Operation } from '../../agents/operation.ts'
 import { findIn } from '../../agents/paths.ts'
 import { clusterOf } from '../../cluster.ts'
+import { stableRingMs } from '../../patience.ts'
 import { createResources, type Resources } from '../../resources.ts'
 
 /** A one-node cluster (alpha) with its control socket. Its ring delivers at once, and its fake agents only track active names. */
@@ -74,6 +75,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     node,
     state: () => state,
     members: () => members,
+    patience: () => stableRingMs,
     folder,
     sendSignal,
     stop: () => undefined,

@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect, test } from 'vitest'
+import { readCib } from '../../../src/formats/cib/read-cib.ts'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { accepted } from './accepted.ts'
+import { compare, type Observation } from './compare.ts'
+import { drawScenario } from './draw.ts'
+import type { Difference } from './pair.ts'
+import { cibText, type Scenario } from './scenario.ts'
+import { shrink } from './shrink.ts'
+
+function observation(actions: Record<string, string> = {}, placement: Record<string, string> = {}): Observation {
+  return {
+    exit: undefined,
+    report: { online: [], changing: false, roles: new Map() },
+    off: [],
+    actions: new Map(Object.entries(actions)),
+    placement: new Map(Object.entries(placement)),
+    failCounts: new Map(),
+  }
+}
+
+function difference(step: string, scenario: Scenario, ours: Observation, theirs: Observation): Difference {
+  const mismatch = compare(ours, theirs)
+  if (!mismatch) throw new Error('the observations are equal')
+  return { ...mismatch, kind: `${step}: ${mismatch.aspect}`, scenario }
+}
+
+const restart = observation({ 'p1 on op1': 'stop start' })
+
+test('a seed always gives the same scenario, and its CIB can be read', () => {
+  for (let seed = 0; seed < 50; seed++) {
+    const scenario = drawScenario(seed)
+    expect(drawScenario(seed)).toEqual(scenario)
+    expect(readCib(cibText(scenario), `seed ${seed}`).diagnostics).toEqual([])
+  }
+})
+
+test('a mismatch is named after the first aspect that differs', () => {
+  expect(compare(restart, restart)).toBeUndefined()
+  expect(compare(restart, observation())).toMatchObject({ aspect: 'extra stop', converged: true })
+  const started = observation({ 'p1 on op1': 'start' }, { 'p1 on op1': 'started' })
+  expect(compare(observation(), started)).toMatchObject({ aspect: 'missing start', converged: false })
+})
+
+test('a needless restart, or one that a parameter lacks, is never accepted', () => {
+  const scenario = {
+    ...drawScenario(1),
+    resources: ['<clone id="c1"><nvpair name="promotable"/><primitive id="p1"/></clone>'],
+  }
+  const isAccepted = (step: string, ours: Observation, theirs: Observation): boolean =>
+    accepted.some(one => one.covers(difference(step, scenario, ours, theirs)))
+  for (const step of ['cleanup of all', 'manage', 'node loss'])
+    expect(isAccepted(step, restart, observation())).toBe(false)
+  expect(isAccepted('parameter', observation(), restart)).toBe(false)
+  expect(isAccepted('node loss', observation(), restart)).toBe(true)
+})
+
+test('shrinking leaves only the steps that the difference needs', async () => {
+  const scenario = drawScenario(1)
+  const needed = scenario.steps.filter((_, at, all) => at === 3 || at === all.length - 1)
+  const replay = async (smaller: Scenario): Promise<Difference | undefined> =>
+    needed.every(step => smaller.steps.includes(step)) ? difference('move', smaller, restart, observation()) : undefined
+  const found = difference('move', scenario, restart, observation())
+  expect((await shrink(found, replay, () => true)).scenario.steps).toEqual(needed)
+  expect(await shrink(found, replay, () => false)).toBe(found)
+})
+
+test('the manual gives a reason for exactly the accepted differences', () => {
+  const page = readFileSync(path.join(packageRoot(), 'src/docs/run/oracle.md'), 'utf8')
+  const rows = page.split('## Accepted differences')[1]?.match(/^\| [^|]+/gm) ?? []
+  expect(
+    rows
+      .slice(1)
+      .map(row => row.slice(2).trim())
+      .sort(),
+  ).toEqual(accepted.map(one => one.name).sort())
+})

@@ -1,0 +1,18 @@
+import type { Node } from '../../core/stack.ts'
+
+interface Timeouts {
+  readonly token: number
+  readonly consensus: number
+}
+
+/** The time that a request may take on a stable ring, in milliseconds. */
+export const stableRingMs = 15_000
+
+/**
+ * How long a request waits for the ring, in milliseconds. The loss of a node takes the token timeout to detect and the consensus timeout to
+ * agree on, and the loss of another node meanwhile can repeat both.
+ */
+export function patienceOf({ stack, contexts }: Node): number {
+  const totem = contexts[stack.machines.findIndex(one => one.name === 'Evs')]?.config as Timeouts | undefined
+  return stableRingMs + (totem ? 2 * (totem.token + totem.consensus) : 0)
+}
