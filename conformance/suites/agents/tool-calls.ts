@@ -70,7 +70,7 @@ crm_attribute -N op1 -i first -n ab1 -v 3; crm_attribute -N op1 -P '^ab' -G
 crm_attribute -N op1 -P '^zz' -G
 crm_attribute -N op1 -P '^ab' -D
 crm_attribute -N op1 -i first -D
-crm_attribute -N op1 -i first -n ab1 -D; crm_attribute -N op1 -n ab2 -D
+crm_attribute -N op1 -i first -n ab1 -D -q; crm_attribute -N op1 -n ab2 -D
 for n in ab1 ab2; do crm_attribute -l reboot -n $n -v 1; done; crm_attribute -l reboot -P '^ab' -v 7; sleep 1
 crm_attribute -l reboot -P '^ab' -G | sort
 crm_attribute -l reboot -P '^ab' -D; sleep 1; crm_attribute -l reboot -P '^ab' -G
@@ -92,7 +92,7 @@ crm_resource -r both --force-check
 crm_resource -r state-clone --force-start
 crm_resource -r power --force-check
 epoch() { cibadmin -Q | sed -n '1s/.* epoch="\\([0-9]*\\)".*/\\1/p'; }; a=$(epoch); cibadmin -B; echo $(($(epoch) - a))
-crm_resource -r state --meta -p priority -v 1 >/dev/null; cibadmin -Q --xpath "//nvpair[@name='priority']" | grep -o 'id="[^"]*"'
+crm_resource -r state --meta -p priority -v 1 >/dev/null; cibadmin -Q --xpath "//clone/meta_attributes/nvpair[@name='priority']" | grep -o 'value="[^"]*"'
 crm_resource -r state --meta -d priority >/dev/null; cibadmin -Q -o resources | grep -c priority
 crm_resource -r upper --move
 crm_attribute --quiet -t nodes --node op1 -z -n cpu

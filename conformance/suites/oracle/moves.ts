@@ -130,10 +130,15 @@ function changedValue(subject: Subject): Move {
 function cleanup({ random, tree, node }: Subject): Step {
   const verb = random.pick(['cleanup', 'cleanup', 'refresh'])
   const named = random.chance(0.75)
+  const picked = named ? random.pick([tree.id, ...tree.primitives, ...tree.primitives]) : undefined
+  const where = random.chance(0.25) ? ['-N', node] : []
+  const forced = named && random.chance(0.2)
+  // With --force, Pacemaker takes the id of a cloned primitive for one arbitrary instance.
+  const id = forced && tree.cloned ? tree.id : picked
   const words = [
-    ...(named ? ['-r', random.pick([tree.id, ...tree.primitives, ...tree.primitives])] : []),
-    ...(random.chance(0.25) ? ['-N', node] : []),
-    ...(named && random.chance(0.2) ? ['--force'] : []),
+    ...(id === undefined ? [] : ['-r', id]),
+    ...where,
+    ...(forced ? ['--force'] : []),
     ...(verb === 'cleanup' && random.chance(0.1) ? ['-n', 'monitor', '-I', '1s'] : []),
   ]
   const kind = words.includes('-n') ? 'cleanup of an operation' : `${verb} of ${named ? 'a resource' : 'all'}`

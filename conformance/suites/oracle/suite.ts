@@ -82,9 +82,9 @@ function settingsOf(env: NodeJS.ProcessEnv): Settings {
   const only = env.MUSTER_SCENARIOS?.split(',').map(one => count('each of MUSTER_SCENARIOS', one))
   return {
     seed: setting('MUSTER_SEED', 1),
-    steps: setting('MUSTER_STEPS', env.MUSTER_NIGHTLY || only ? 1500 : 40),
+    steps: setting('MUSTER_STEPS', env.MUSTER_NIGHTLY || only ? 1500 : 60),
     only,
-    labs: Math.max(1, Math.min(setting('MUSTER_LABS', env.MUSTER_NIGHTLY ? 3 : 2), only?.length ?? Infinity)),
+    labs: Math.max(1, Math.min(setting('MUSTER_LABS', 2), only?.length ?? Infinity)),
     replays: setting('MUSTER_REPLAYS', 2),
     shrinkSeconds: setting('MUSTER_SHRINK', 120),
     checkout: env.MUSTER_CHECKOUT ?? packageRoot(),
