@@ -31,6 +31,8 @@ export class Side {
   #monitored = new Set<string>()
   #actionCount = 0
   #lineCount = 0
+  /** When the last activity was noticed, in milliseconds since 1970. */
+  #activeAt = 0
   /** For each resource that was stopped by hand, its host. */
   readonly #stoppedOn = new Map<string, Host>()
 
@@ -139,6 +141,8 @@ export class Side {
       one => one?.powered && changed(stateOn(one), change) !== undefined,
     )
     if (!host) return
+    // Pacemaker orders the results of one monitor by their time in seconds, and can overlook the later of two in the same second.
+    await sleep(Math.max(0, Math.ceil(this.#activeAt / 1000) * 1000 - Date.now()))
     if (change === 'stop') this.#stoppedOn.set(resource, host)
     const file = host.file(`${stateFolder}/${this.#tagged(resource)}${typeof change === 'number' ? '.value' : ''}`)
     writeFileSync(`${file}.new`, `${changed(stateOn(host), change)}\n`)
@@ -155,7 +159,7 @@ export class Side {
     const lastAction = this.#actionCount + maxActions
     let [mark, since] = [this.#activity(), performance.now()]
     for (; performance.now() < end && this.#actionCount < lastAction; await sleep(50)) {
-      if (mark !== this.#activity()) [mark, since] = [this.#activity(), performance.now()]
+      if (mark !== this.#activity()) [mark, since, this.#activeAt] = [this.#activity(), performance.now(), Date.now()]
       if (performance.now() - since < quietMs) continue
       const report = await this.#reportIfIdle()
       if (report && mark === this.#activity()) return report
