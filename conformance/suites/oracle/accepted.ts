@@ -35,6 +35,38 @@ export const accepted: readonly Accepted[] = [
       differingActions(difference).every(({ ours, theirs }) => ours === '' && theirs === 'stop start'),
   },
   {
+    name: 'Pacemaker restarts dependents while it probes again',
+    covers: ({ kind, converged, ours, theirs }) =>
+      /^(?:refresh|cleanup) of/.test(kind) &&
+      converged &&
+      ours.actions.size === 0 &&
+      [...theirs.actions.values()].every(actions => /^(?:demote )?stop start(?: promote)?$/.test(actions)),
+  },
+  {
+    name: 'Pacemaker counts one injected failure twice',
+    covers: ({ kind, lines, ours, theirs }) =>
+      kind === '--fail: fail count' &&
+      lines.length === 1 &&
+      [...ours.failCounts].some(
+        ([key, count]) => key.includes('#asyncmon') && theirs.failCounts.get(key) === `${Number(count) + 1}`,
+      ),
+  },
+  {
+    name: 'Pacemaker reports an old failure again in maintenance',
+    covers: ({ kind, ours, theirs }) =>
+      /^(?:resource maintenance|node maintenance|maintenance-mode): reported role$/.test(kind) &&
+      ours.report?.roles.size === theirs.report?.roles.size &&
+      [...(ours.report?.roles ?? [])].every(([key, role]) => {
+        const other = theirs.report?.roles.get(key)
+        return other === role || (other === `${role} failed` && ours.placement.get(key)?.includes('failed') === false)
+      }),
+  },
+  {
+    name: 'Muster refuses to move a clone that is active on several nodes',
+    covers: ({ kind, ours }) =>
+      kind === 'move: exit code 1 instead of 0' && ours.exit?.output.includes('is active on several nodes') === true,
+  },
+  {
     name: 'Pacemaker demotes an instance whose start has failed',
     covers: difference =>
       differingActions(difference).length > 0 &&
