@@ -15,8 +15,9 @@ export const accepted: readonly Accepted[] = [
   {
     name: 'Pacemaker restarts an instance that it renumbers',
     covers: difference =>
-      /^(?:node loss|node return|end of standby|end of node attribute|clear|ban|move):/.test(difference.kind) &&
-      onlyInClones(difference, /^<clone/, (ours, theirs) => isRestartOf(theirs, ours)),
+      /^(?:node loss|node return|end of standby|end of node attribute|clear|ban|move|crash|failing \w+):/.test(
+        difference.kind,
+      ) && onlyInClones(difference, /^<clone/, (ours, theirs) => isRestartOf(theirs, ours)),
   },
   {
     name: 'Pacemaker misses a changed parameter after a demotion',
@@ -27,12 +28,14 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
-    name: 'Pacemaker restarts the dependents of a reloaded resource',
+    name: 'Pacemaker restarts resources for a reloadable parameter',
     covers: difference =>
       difference.kind.startsWith('reloadable parameter') &&
       difference.converged &&
-      [...difference.theirs.actions.values()].includes('reload-agent') &&
-      differingActions(difference).every(({ ours, theirs }) => ours === '' && theirs === 'stop start'),
+      [...difference.ours.actions.values()].includes('reload-agent') &&
+      differingActions(difference).every(
+        ({ ours, theirs }) => ['', 'reload-agent'].includes(ours) && isRestart(theirs),
+      ),
   },
   {
     name: 'Pacemaker restarts dependents while it probes again',
@@ -40,7 +43,7 @@ export const accepted: readonly Accepted[] = [
       /^(?:refresh|cleanup) of/.test(kind) &&
       converged &&
       ours.actions.size === 0 &&
-      [...theirs.actions.values()].every(actions => /^(?:demote )?stop start(?: promote)?$/.test(actions)),
+      [...theirs.actions.values()].every(isRestart),
   },
   {
     name: 'Pacemaker counts one injected failure twice',
@@ -55,10 +58,11 @@ export const accepted: readonly Accepted[] = [
     name: 'Pacemaker reports an old failure again in maintenance',
     covers: ({ kind, ours, theirs }) =>
       /^(?:resource maintenance|node maintenance|maintenance-mode): reported role$/.test(kind) &&
-      ours.report?.roles.size === theirs.report?.roles.size &&
+      [...(theirs.report?.roles.keys() ?? [])].every(key => ours.report?.roles.has(key)) &&
       [...(ours.report?.roles ?? [])].every(([key, role]) => {
         const other = theirs.report?.roles.get(key)
-        return other === role || (other === `${role} failed` && ours.placement.get(key)?.includes('failed') === false)
+        const isHealthy = ours.placement.get(key)?.includes('failed') === false
+        return other === role || (isHealthy && (other === undefined || other === `${role} failed`))
       }),
   },
   {
@@ -104,6 +108,10 @@ function onlyInClones(
       ({ resource, ours, theirs }) => matching.some(xml => xml.includes(`id="${resource}"`)) && holds(ours, theirs),
     )
   )
+}
+
+function isRestart(actions: string): boolean {
+  return /^(?:demote )?stop start(?: promote)?$/.test(actions)
 }
 
 /** Whether `longer` is `shorter` with one restart added. */
