@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'c61987fa8ed6b860656a14c8063821b73e63af1ed00278fa380283fdc9cbfd1f',
+  hash: '5fa36735d58fc9128e5fa07666fd4b5599c7dcb9b5db2c15aa6ec72409165525',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

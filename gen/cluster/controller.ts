@@ -2974,7 +2974,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '79ebecb0236c4efca9759af0981d88dd97acf59a50675c5197939d95b632658a',
+  hash: '385ba8192611dbfd7d3acaf56a23dc810e1837cf8b00a97a21c07cdab4542920',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '620e1198b8c59df61723d5dfb7cf8ffca2ce7f90a1d028a9acd89e9350980d2a',
+  hash: '3535d2c9516754e33c82ebfbce4ea88d6e6deb56ceafe63a959ed48801036152',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'aefdd9395a4683742d47ff7b961201a140ef0b17565fcc954b95489c566f6187',
+  hash: 'ab406410800f054b0e3a474fee2cea133b787a0ef5c7611368a54057b913e654',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'c8692a64c120ad193d7aa6cb1aa26ab77650bd8e7773133a519002cbac58781a',
+  hash: 'b12a24f5a2a46f1cd50c1faac44cf468ef6f72f1cf59cdbf42648b7b21369a13',
   config: settings.fields,
   phases: [],
   state: rules.state,

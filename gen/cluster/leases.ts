@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '3b55f4c50546e9198c4ed92d2fe04a68f7a321cccfca7ff5d3c660fa8815f193',
+  hash: '4c44c9e702cbe3cc227af283b389d83b2d143c51b66b652934ba0c3b9f1858f8',
   config: settings.fields,
   phases: [],
   state: rules.state,

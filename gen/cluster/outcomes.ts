@@ -48,12 +48,12 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
  * node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
  * or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began.
  *
- * The numbers are Pacemaker's. Execution status -1 is pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
+ * The numbers are Pacemaker's. Execution status -2 is unknown, -1 pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
  * installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
  */
 
 const file = 'spec/cluster/outcomes.mu'
-const { div, int, itemAt, range, replaceAt, round, sum } = partialOps(file)
+const { div, int, itemAt, max, range, replaceAt, round, sum } = partialOps(file)
 
 /**
  * A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
@@ -292,7 +292,7 @@ export function tracks(o: Outcome, job: Job): boolean {
 
 /** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:110) */
 export function showsFailure(o: Outcome): boolean {
-  return !among<number>(o.status, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
+  return !among<number>(o.status, -2, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
 }
 
 /** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:114) */
@@ -455,8 +455,18 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
   }
   if (cancelsMonitors(job)) {
     history = recordAction(history, job, result)
-  } else if (job.interval > 0 && begun !== null) {
-    history = alter(history, { outcomes: append(history.outcomes, result) })
+  } else {
+    matched: {
+      if (begun !== null) {
+        if (job.interval > 0) {
+          history = alter(history, { outcomes: append(history.outcomes, begun.status === 1 ? begun : result) })
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
   }
   if (size(history.outcomes) === 0) {
     return own
@@ -567,7 +577,7 @@ export function withoutFailures(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
       h.outcomes.items.filter(o => !o.latest).map(
-        o => isMonitorEntry(o) && showsFailure(o) ? alter(o, { status: 1, code: -1, changed: null }) : o
+        o => isMonitorEntry(o) && showsFailure(o) ? alter(o, { status: -2, code: -1, changed: null }) : o
       ),
     ),
   })
@@ -622,16 +632,45 @@ export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
 }
 
-/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:340) */
+/**
+ * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
+ * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
+ * (spec/cluster/outcomes.mu:341)
+ */
 export function withoutMonitor(own: Own, job: Job): Own {
+  const all = outcomesOf(own, job)
+  const current = new List<Outcome>(
+    drop(
+      all,
+      max(
+        concat(
+          List.of<number>(0),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '345:79')))),
+        ),
+        '345:24',
+      ),
+    ).items.filter(o => isOfMonitor(o, job)),
+  )
+  const recovered = size(current) > 1 &&
+    itemAt(current, 0, '349:27').latest &&
+    itemAt(current, 1, '349:56').status === 0 &&
+    !showsFailure(itemAt(current, 1, '349:100'))
+  const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
     job,
-    new List<Outcome>(outcomesOf(own, job).items.filter(o => o.interval !== job.interval || o.task !== job.task)),
+    kept.items.some(o3 => isOfMonitor(o3, job))
+      ? append(kept, alter(outcome(job, 1, -1, 0, false), { changed: null }))
+      : kept,
   )
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:344) */
+/** spec/cluster/outcomes.mu:358 */
+export function isOfMonitor(o: Outcome, job: Job): boolean {
+  return o.task === job.task && o.interval === job.interval
+}
+
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:361) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -646,13 +685,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:355)
+ * (spec/cluster/outcomes.mu:372)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:368) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:385) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -661,7 +700,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:374)
+ * (spec/cluster/outcomes.mu:391)
  */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
@@ -669,7 +708,7 @@ export function isSeenRunning(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:378)
+ * (spec/cluster/outcomes.mu:395)
  */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -686,7 +725,7 @@ export function runs(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:389)
+ * (spec/cluster/outcomes.mu:406)
  */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -701,14 +740,14 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:399) */
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:416) */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === 'demote' && showsFailure(o)
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:405) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:422) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

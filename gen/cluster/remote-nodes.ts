@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '9cfd1a2464d39b98bff5e1c05617a614190216288ed7a50f454505f8bd5fbf16',
+  hash: '66e0c297f357df393c23329cc881d8a9d21e04763379ca3aeaf1de461759a341',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '33a7e26faf3d1dae049594788a8b74ef9bf9f32a94c0b2707b650a6a177c7457',
+  hash: '5c390c453092dbd7354d70a947b28db5c5390b380c8f450ae3b51b30b82413ba',
   config: settings.fields,
   phases: [],
   state: rules.state,

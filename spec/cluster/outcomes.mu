@@ -11,7 +11,7 @@
 /// node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
 /// or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began.
 ///
-/// The numbers are Pacemaker's. Execution status -1 is pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
+/// The numbers are Pacemaker's. Execution status -2 is unknown, -1 pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
 /// installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
 
 use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry, ParameterChange
@@ -108,7 +108,7 @@ fn tracks(o: OpHistoryEntry, job: Job): bool =
 
 /// Whether an entry shows a failure, as `failed` does for a result.
 fn showsFailure(o: OpHistoryEntry): bool =
-  o.status not in { -1, 1 } and isFailure(o.task, o.interval, o.expected, o.status, o.code)
+  o.status not in { -2, -1, 1 } and isFailure(o.task, o.interval, o.expected, o.status, o.code)
 
 /// Sorts histories that were read from a file.
 fn sorted(own: NodeHistory): NodeHistory = own with { histories: [h for h in own.histories by h.name] }
@@ -222,9 +222,9 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
   }
   if cancelsMonitors(job) {
     recordAction(history, job, result)
-  } else if job.interval > 0 and begun != None {
-    // Without an entry, the monitor was cancelled while its result was being multicast.
-    history.entries := append(history.entries, result)
+  } else if begun is Some(before) and job.interval > 0 {
+    // The monitor may have been cancelled while its result was being multicast. Its entry is then missing, or says so.
+    history.entries := append(history.entries, if before.status == 1 then before else result)
   }
   if history.entries == [] { return own }
   let now = withHistory(own, job, history)
@@ -300,7 +300,7 @@ fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
 fn withoutFailures(h: History): History =
   h with {
     entries: [
-      if isMonitorEntry(o) and showsFailure(o) then o with { status: 1, code: -1, changed: None } else o
+      if isMonitorEntry(o) and showsFailure(o) then o with { status: -2, code: -1, changed: None } else o
       for o in h.entries
       where not o.isLastFailure
     ]
@@ -336,9 +336,26 @@ fn hasConfiguredAgent(h: History, cib: Cib): bool =
 fn isObsolete(h: History, cib: Cib): bool =
   mayRun(h.entries) and (h.changedSinceStart != None or not hasConfiguredAgent(h, cib))
 
-/// Removes the entries of a cancelled recurring operation.
-fn withoutMonitor(own: NodeHistory, job: Job): NodeHistory =
-  withOutcomes(own, job, [o for o in outcomesOf(own, job) where o.interval != job.interval or o.task != job.task])
+/// Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
+/// otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
+fn withoutMonitor(own: NodeHistory, job: Job): NodeHistory {
+  let all = outcomesOf(own, job)
+  let current = [
+    o
+    for o in drop(all, max([0] + [i for i in indices(all) where isActionEntry(all[i])]))
+    where isOfMonitor(o, job)
+  ]
+  let recovered =
+    size(current) > 1 and current[0].isLastFailure and current[1].status == 0 and not showsFailure(current[1])
+  let kept = [o for o in all where not isOfMonitor(o, job) or o.isLastFailure and not recovered]
+  return withOutcomes(
+    own,
+    job,
+    if exists o in kept: isOfMonitor(o, job) then append(kept, outcome(job, 1, -1, 0, false) with { changed: None })
+    else kept
+  )
+}
+fn isOfMonitor(o: OpHistoryEntry, job: Job): bool = o.task == job.task and o.interval == job.interval
 
 /// Sets a transient attribute, or removes it with `None`.
 fn withTransientValue(own: NodeHistory, name: text, value: Value?): NodeHistory {

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'e7135277b9ae390bd0c8ccf1a08002f6ddd896824b1763f60a0325c7f2308be0',
+  hash: 'eb65d241fa12589fef31d1a245f2966e119da9585f78f7434d493bffdf15f191',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '5b6a6ecbc58115e09ea7a113f115ce3e3535da824058175f97b732850cc8be5d',
+  hash: 'a9394d6daa1c12ef87ca6e8a61cf69bbef695647206c95025ef5e622bd8ca145',
   config: settings.fields,
   phases: [],
   state: rules.state,

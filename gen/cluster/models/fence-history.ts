@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '10ed6b0c578066637375f9a01c6f9d67d1175fe3de0790e6351157df10caf191',
+  hash: '5bf30f0e4670850498f2bcd9c50218a00dc74aeba9df7dbf629c786b21c8117e',
   config: settings.fields,
   phases: [],
   state: rules.state,

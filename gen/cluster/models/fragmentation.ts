@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '8ba83a3fc9727ddd593f712df2bf5a2a0e6464fb7dd222adcee118f898444fcb',
+  hash: '1364e522c4a33f0eb00d3d551332437396d210a4db23e7902bd1ecaf920fc425',
   config: settings.fields,
   phases: [],
   state: rules.state,

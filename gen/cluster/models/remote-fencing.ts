@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '775aaf7d07650bce50f99bb45a69d5acb63cb24c8088026a7fda4b937658631d',
+  hash: '61ba5baec3a8244186c08931e79742097f8488d3a6cde3a09caad21deaa73220',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '1898a0be203ef62cb883d23e43f5d700169d5c27538c5b6e9de93ac5d0010df0',
+  hash: 'a4098958ceb381917f5bb3a65e5b4ac442a3bae44b67558ef8f6d116a6a121b5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '661bbc56152150f5df60fb4b77967b43a2f65d1509c88a6ee98751243bfd3f15',
+  hash: '79300f6694d36fd5f2707504f9f7d53910a7b3b6217cc8027d89b10aa7ab9da0',
   config: settings.fields,
   phases: [],
   state: rules.state,

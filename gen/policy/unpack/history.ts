@@ -10,6 +10,7 @@ import {
   has,
   includes,
   indices,
+  last,
   negate,
   only,
   put,
@@ -497,7 +498,7 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
   const since = lastStartIndex(entries)
   for (const i of indices(entries).items) {
     const o = itemAt(entries, i, '275:13')
-    if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
+    if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor' && !isCancelled(entries, o)) {
       work2 = ensureAction(work2, r, monitorKey(o.interval), h, true).work
     }
   }
@@ -505,8 +506,20 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
 }
 
 /**
+ * Whether a recurring operation is recorded as cancelled (execution status 1), without a later result.
+ * (spec/policy/unpack/history.mu:283)
+ */
+export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
+  return o.interval > 0 &&
+    last(
+      new List<number>(entries.items.filter(e => e.task === o.task && e.interval === o.interval).map(e => e.status)),
+    ) ===
+      1
+}
+
+/**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:284)
+ * monitor implies one. (spec/policy/unpack/history.mu:288)
  */
 export function lastStartIndex(entries: List<Outcome>): number {
   let stop: number = -1
@@ -514,7 +527,7 @@ export function lastStartIndex(entries: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '290:13')
+    const o = itemAt(entries, i, '294:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -528,31 +541,31 @@ export function lastStartIndex(entries: List<Outcome>): number {
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '302:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '306:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:307)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:311)
  */
 export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.hosts, h, '308:14')
-  const isActive = itemAt(work2.resources, r, '309:18').role > stopped
-  if (itemAt(work2.resources, r, '310:6').role !== unknown_) {
+  const node = itemAt(work2.hosts, h, '312:14')
+  const isActive = itemAt(work2.resources, r, '313:18').role > stopped
+  if (itemAt(work2.resources, r, '314:6').role !== unknown_) {
     work2 = markProbed(work2, r, h)
   }
-  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '311:64').managed) {
+  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '315:64').managed) {
     work2 = recoverFromOfflineNode(work2, r, h)
   }
-  const recovery: string = itemAt(work2.hosts, h, '314:21').unclean ? 'ignore' : onFail
+  const recovery: string = itemAt(work2.hosts, h, '318:21').unclean ? 'ignore' : onFail
   work2 = applyOnFail(work2, r, h, recovery, isActive)
-  const n = itemAt(work2.resources, r, '316:6').connects
+  const n = itemAt(work2.resources, r, '320:6').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work2.resources, r, '316:50').failed && itemAt(work2.hosts, n, '316:79').unclean) {
+      if (itemAt(work2.resources, r, '320:50').failed && itemAt(work2.hosts, n, '320:79').unclean) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '317:5'), { heard: true }), '317:5'),
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '321:5'), { heard: true }), '321:5'),
         })
         break matched
       }
@@ -565,47 +578,47 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
     work2 = markActive(onFail === 'ignore' ? addNodePriority(work2, r, h) : work2, r, h)
     if (recovery !== 'ignore') {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '322:7'), { failed: true }), '322:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '326:7'), { failed: true }), '326:7'),
       })
       if (recovery !== 'demote' && recovery !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '323:57'), { stops: true }),
-            '323:57',
+            alter(itemAt(work2.resources, r, '327:57'), { stops: true }),
+            '327:57',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work2.acts, r, '326:14').items) {
-      if (itemAt(work2.actions, a, '327:10').task === 'Stop' && itemAt(work2.actions, a, '327:43').host === h) {
+    for (const a of itemAt(work2.acts, r, '330:14').items) {
+      if (itemAt(work2.actions, a, '331:10').task === 'Stop' && itemAt(work2.actions, a, '331:43').host === h) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '328:9'), { optional: true }), '328:9'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '332:9'), { optional: true }), '332:9'),
         })
       }
     }
-    if (itemAt(work2.resources, r, '331:8').alias !== null && itemAt(work2.resources, r, '331:44').number !== null) {
+    if (itemAt(work2.resources, r, '335:8').alias !== null && itemAt(work2.resources, r, '335:44').number !== null) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '332:7'), { renamed: false }),
-          '332:7',
+          alter(itemAt(work2.resources, r, '336:7'), { renamed: false }),
+          '336:7',
         ),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '333:7'), { alias: null }), '333:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '337:7'), { alias: null }), '337:7'),
       })
     }
   }
   work2 = given(
-    itemAt(work2.resources, r, '336:17').migration,
+    itemAt(work2.resources, r, '340:17').migration,
     it =>
       it !== null && (it.source === h &&
-        itemAt(work2.resources, r, '337:37').role === stopped &&
-        size(itemAt(work2.resources, r, '337:75').active) !== 0)
+        itemAt(work2.resources, r, '341:37').role === stopped &&
+        size(itemAt(work2.resources, r, '341:75').active) !== 0)
         ? setRole(work2, r, started)
         : work2,
   )
@@ -614,49 +627,49 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:345)
+ * count for the node of its container. (spec/policy/unpack/history.mu:349)
  */
 export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '346:18')
+  const resource = itemAt(work2.resources, r, '350:18')
   if (resource.priority === 0) {
     return work2
   }
   const nodes = given(
     containerOf(work2, h),
-    it => it !== null ? itemAt(work2.resources, it, '349:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work2.resources, it, '353:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
         n,
-        alter(itemAt(work2.hosts, n, '353:5'), {
+        alter(itemAt(work2.hosts, n, '357:5'), {
           importance: int(
-            int(itemAt(work2.hosts, n, '353:31').importance + resource.priority, '353:31') +
+            int(itemAt(work2.hosts, n, '357:31').importance + resource.priority, '357:31') +
               (resource.role === promoted ? 1 : 0),
-            '353:31',
+            '357:31',
           ),
         }),
-        '353:5',
+        '357:5',
       ),
     })
   }
   return work2
 }
 
-/** spec/policy/unpack/history.mu:357 */
+/** spec/policy/unpack/history.mu:361 */
 export function setRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '357:61'), { role }), '357:61'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '361:61'), { role }), '361:61'),
   })
   return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:360)
+ * (spec/policy/unpack/history.mu:364)
  */
 export function markProbed(work: Work_, r: number, h: number): Work_ {
   return nested(
@@ -666,18 +679,18 @@ export function markProbed(work: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '361:3'), {
-            probed: union(itemAt(work2.resources, r, '361:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '365:3'), {
+            probed: union(itemAt(work2.resources, r, '365:31').probed, setOf<number>([h])),
           }),
-          '361:3',
+          '365:3',
         ),
       })
       work2 = given(
-        itemAt(work2.resources, r, '362:17').parent,
-        it => it !== null && !itemAt(work2.resources, r, '363:23').unique ? markProbed(work2, it, h) : work2,
+        itemAt(work2.resources, r, '366:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '367:23').unique ? markProbed(work2, it, h) : work2,
       )
       return work2
     },
-    '360:1',
+    '364:1',
   )
 }

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '01921149f078728d7c71f4c1a43f8956a9e2778043c411ae1eb4a90a686ecd51',
+  hash: '9c0c4e79f0b471cd95d0f8d6a807630b9f757f36c3d8a611d3a75bb49d640b9b',
   config: settings.fields,
   phases: [],
   state: rules.state,

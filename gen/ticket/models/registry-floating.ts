@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'af71c3b71460830f1d971279f3d4969b2f2e862bcb11ff0d977a26731b331e6c',
+  hash: 'b45397c69bcbaa0d41b4adbab3abaaa25a590c13e0f6e58bd1f3dddb6702dc31',
   config: settings.fields,
   phases: [],
   state: rules.state,

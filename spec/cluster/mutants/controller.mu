@@ -313,7 +313,7 @@ mutant OneNodeTimesLease of Leases on PairLease {
 
 /// A revocation counts before the resources have stopped.
 mutant VacantAtOnce of Controller on PairRevokes {
-  change `not partial and isVacated(transition.work, all, ticket)` to `true`
+  change `not urgent and isVacated(transition.work, all, ticket)` to `true`
   caught by vacantMeansStopped
 }
 

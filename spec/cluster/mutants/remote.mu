@@ -21,7 +21,7 @@ mutant RemoteLostIsDown of Controller on RemoteLoss {
 
 /// A transition that continues without a satellite fences it within its grace period.
 mutant RemoteFencedInGrace of Controller on RemoteUnrelated {
-  change `asLastReported(cluster.cib, away)` to `cluster.cib`
+  change `asLastReported(given, away)` to `given`
   caught by patient
 }
 

@@ -5,7 +5,7 @@
 use policy/actions/actions: ensureAction, setReason, addOrdering, orderTasks, taskKey, monitorKey
 use policy/cib: ParameterChange, History, OpHistoryEntry, ResourceEntry
 use policy/unpack/failures: failureTimeoutOf, unexpiredFailCount
-use policy/unpack/history: lastStartIndex
+use policy/unpack/history: isCancelled, lastStartIndex
 use policy/unpack/operations: HistoryReplay, expiryOf, effectiveExitCode
 use policy/actions/recurring: cancelMonitor, cancellationOf, enabled
 use policy/state: OrderingFlag, Resource, SchedulerState, allNamed, available
@@ -81,7 +81,9 @@ fn checkHistory(inout work: SchedulerState, r: int, h: int, history: History) {
     work := clearFailCountIfAny(reloadOrRestart(work, r, h, change), r, h)
   }
   for i in indices(history.entries) {
-    if i >= since { work := checkEntry(work, r, h, history.entries[i]) }
+    if i >= since and not isCancelled(history.entries, history.entries[i]) {
+      work := checkEntry(work, r, h, history.entries[i])
+    }
   }
 }
 

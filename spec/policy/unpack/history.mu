@@ -273,11 +273,15 @@ fn recordActiveMonitors(inout work: SchedulerState, r: int, h: int, entries: lis
   let since = lastStartIndex(entries)
   for i in indices(entries) {
     let o = entries[i]
-    if i >= since and o.interval > 0 and o.status != -1 and o.task == "monitor" {
+    if i >= since and o.interval > 0 and o.status != -1 and o.task == "monitor" and not isCancelled(entries, o) {
       work := ensureAction(work, r, monitorKey(o.interval), Some(h), true).work
     }
   }
 }
+
+/// Whether a recurring operation is recorded as cancelled (execution status 1), without a later result.
+fn isCancelled(entries: list<OpHistoryEntry>, o: OpHistoryEntry): bool =
+  o.interval > 0 and last([e.status for e in entries where e.task == o.task and e.interval == o.interval]) == Some(1)
 
 /// The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
 /// monitor implies one.

@@ -6,6 +6,7 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
 import { grouped, lineage, resourceAt } from '../../policy/lookup.ts'
+import { statuses } from './agents/operation.ts'
 import { configurationOf } from './configuration.ts'
 import { failureText } from './log-texts.ts'
 
@@ -167,7 +168,7 @@ function isPromoted({ outcomes }: History): boolean {
 
 /** The last failure outlasts the recovery, so it counts only while no result has followed it. */
 function isFailed({ outcomes }: History): boolean {
-  const done = outcomes.items.filter(one => one.status !== -1)
+  const done = outcomes.items.filter(one => one.status >= 0 && one.status !== statuses.cancelled)
   return done.some((one, at) => showsFailure(one) && (!one.latest || at === done.length - 1))
 }
 

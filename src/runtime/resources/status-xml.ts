@@ -95,6 +95,8 @@ function nodeState(entry: NodeEntry, id: string, transient: Values, digests: Dig
 const controller = '00000000-0000-0000-0000-000000000000'
 /** The exit code that is recorded for a pending action. */
 const unknown = 193
+/** The execution statuses of a monitor's entry that holds no result. */
+const [unknownStatus, cancelled] = [-2, 1]
 
 /**
  * In Pacemaker, a pending action replaces the last one, whose digests show changed parameters. A monitor that fails has only the entry of
@@ -107,7 +109,12 @@ function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History)
   return items.flatMap(one => {
     if (one === current) return { ...one, parameters: changedSinceStart ?? 'Same' }
     if (one.latest) return one
-    return one.interval > 0 && !(showsFailure(one) && isLastFailure(one)) ? one : []
+    return one.interval > 0 &&
+      one.status !== unknownStatus &&
+      one.status !== cancelled &&
+      !(showsFailure(one) && isLastFailure(one))
+      ? one
+      : []
   })
 }
 
