@@ -25,6 +25,7 @@ import {
   pairs,
   put,
   size,
+  subset,
   union,
   without,
 } from '../../src/core/ops.ts'
@@ -75,6 +76,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  *
  * - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
  * fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
+ * - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
  * - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
  * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
  * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
@@ -86,19 +88,19 @@ import { type Regular, RegularShape } from '../totem/types.ts'
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:28 */
+/** spec/cluster/disruptions.mu:29 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:33)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:34)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:36)
+ * (spec/cluster/disruptions.mu:37)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -107,13 +109,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:38) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:39) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:40) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:41) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:45) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:46) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -121,7 +123,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:163)
+ * (spec/cluster/disruptions.mu:164)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -131,23 +133,23 @@ export type Review = Rec & {
 
 /**
  * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:272)
+ * (spec/cluster/disruptions.mu:280)
  */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
 /**
  * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:276)
+ * (spec/cluster/disruptions.mu:284)
  */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
 /**
  * Something else than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/disruptions.mu:278)
+ * (spec/cluster/disruptions.mu:286)
  */
 export type Interfered = Rec & { readonly kind: 'Interfered' }
 
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:280) */
+/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:288) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
@@ -263,7 +265,7 @@ const History$ = maker<History>(
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/disruptions.mu:50 */
+/** spec/cluster/disruptions.mu:51 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, 'stop', 'migrate_to')
@@ -271,7 +273,7 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === 'demote' ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:58 */
+/** spec/cluster/disruptions.mu:59 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -281,7 +283,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '63:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '64:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -296,10 +298,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '65:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '66:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '66:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '67:35') })]),
           )
           break matched2
         }
@@ -312,13 +314,13 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:74 */
+/** spec/cluster/disruptions.mu:75 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === 0 &&
     (o.code === o.expected || o.task === 'monitor' && o.interval === 0 && among<number>(o.code, 0, 7, 8))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:78) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:79) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -327,7 +329,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
     : o.code === 7 || !runs(entries) ? 'Inactive' : o.code === 8 || o.task === 'promote' ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:88) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:89) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? 'promote' : role === 'Running' ? 'start' : 'stop',
@@ -346,7 +348,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:104)
+ * (spec/cluster/disruptions.mu:105)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -364,7 +366,7 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:113)
+ * (spec/cluster/disruptions.mu:114)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
@@ -374,7 +376,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:121) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:122) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -386,8 +388,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '130:19').name === r.name &&
-                    itemAt(own.histories, i, '130:55').number === instance.number
+                  i => itemAt(own.histories, i, '131:19').name === r.name &&
+                    itemAt(own.histories, i, '131:55').number === instance.number
                 ),
               ),
             )
@@ -407,8 +409,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '143:30'), known, label),
-                  '143:22',
+                  correct(itemAt(own.histories, at2, '144:30'), known, label),
+                  '144:22',
                 ),
               })
             } else {
@@ -436,13 +438,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:160)
+ * (spec/cluster/disruptions.mu:161)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:165 */
+/** spec/cluster/disruptions.mu:166 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -459,11 +461,11 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '172:19'),
+            itemAt(cib.nodes, h, '173:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '172:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '172:68'))),
+            dropKeys(valueAt(truth, n, '173:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '173:68'))),
           ),
-          '172:7',
+          '173:7',
         ),
       })
     }
@@ -477,13 +479,13 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '180:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '181:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
 }
 
-/** spec/cluster/disruptions.mu:273 */
+/** spec/cluster/disruptions.mu:281 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -492,8 +494,9 @@ export interface NoNeedlessDisruptionConfig {}
 
 export interface NoNeedlessDisruptionState {
   readonly truth: SortedMap<NodeId, SortedMap<Instance, Condition | null>>
-  /** The sequence number of each member's ring. */
+  /** The sequence number and the members of each member's ring. */
   readonly rings: SortedMap<NodeId, number>
+  readonly peers: SortedMap<NodeId, SortedSet<NodeId>>
   /** The review of each member's current transition. */
   readonly reviews: SortedMap<NodeId, Review>
   /** The nodes that may be fenced, and those that may not because a device has done so since their loss. */
@@ -515,6 +518,7 @@ function freshOfNoNeedlessDisruption(): NoNeedlessDisruptionState {
   return {
     truth: emptyMap<NodeId, SortedMap<Instance, Condition | null>>(),
     rings: emptyMap<NodeId, number>(),
+    peers: emptyMap<NodeId, SortedSet<NodeId>>(),
     reviews: emptyMap<NodeId, Review>(),
     suspects: emptySet<NodeId>(),
     rebooted: emptySet<NodeId>(),
@@ -528,6 +532,7 @@ function copyOfNoNeedlessDisruption(state: NoNeedlessDisruptionState): Open<NoNe
   return {
     truth: state.truth,
     rings: state.rings,
+    peers: state.peers,
     reviews: state.reviews,
     suspects: state.suspects,
     rebooted: state.rebooted,
@@ -555,7 +560,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:198 */
+/** spec/cluster/disruptions.mu:200 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -575,32 +580,45 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:201 */
+/** spec/cluster/disruptions.mu:203 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:202 */
-function onRegular(x: NoNeedlessDisruptionWork, { ring }: Regular, node: NodeId): void {
+/** spec/cluster/disruptions.mu:204 */
+function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
-  state.rings = x.wrote(4, put(state.rings, node, ring.seq))
-  state.reviews = x.wrote(5, dropKeys(state.reviews, setOf<NodeId>([node])))
+  const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
+  if (x.asked(4, has(state.calls, node))) {
+    state.calls = x.wrote(
+      5,
+      put(
+        state.calls,
+        node,
+        mapValues(valueAt(state.calls, node, '207:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+      ),
+    )
+  }
+  state.peers = x.wrote(6, put(state.peers, node, members))
+  state.rings = x.wrote(7, put(state.rings, node, ring.seq))
+  state.reviews = x.wrote(8, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:207) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:214) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
-  state.reviews = x.wrote(7, dropKeys(state.reviews, setOf<NodeId>([node])))
-  state.calls = x.wrote(8, dropKeys(state.calls, setOf<NodeId>([node])))
+  state.rings = x.wrote(9, dropKeys(state.rings, setOf<NodeId>([node])))
+  state.peers = x.wrote(10, dropKeys(state.peers, setOf<NodeId>([node])))
+  state.reviews = x.wrote(11, dropKeys(state.reviews, setOf<NodeId>([node])))
+  state.calls = x.wrote(12, dropKeys(state.calls, setOf<NodeId>([node])))
   suspect(x, without(state.rebooted, setOf<NodeId>([node])))
 }
 
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:216)
+ * (spec/cluster/disruptions.mu:224)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -610,7 +628,7 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
     ).map(([n, r]) => r),
   )
   state.reviews = x.wrote(
-    9,
+    13,
     put(
       state.reviews,
       node,
@@ -633,33 +651,33 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '226:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '234:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:228 */
+/** spec/cluster/disruptions.mu:236 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  if (!x.asked(10, disruptionBy(node, job) !== null)) return x.refuse(10) // the action interrupts nothing
+  if (!x.asked(14, disruptionBy(node, job) !== null)) return x.refuse(14) // the action interrupts nothing
   const action = disruptionBy(node, job)
   if (action !== null) {
-    if (!x.asked(11, has(state.reviews, node))) return x.refuse(11) // the action interrupts nothing
-    if (!x.asked(12, get(state.truth, node) !== null)) return x.refuse(12) // nothing is known to run on the machine
+    if (!x.asked(15, has(state.reviews, node))) return x.refuse(15) // the action interrupts nothing
+    if (!x.asked(16, get(state.truth, node) !== null)) return x.refuse(16) // nothing is known to run on the machine
     const conditions = get(state.truth, node)
     if (conditions !== null) {
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(13, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '234:57').needless, action))
+      x.assert(17, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '242:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:241 */
+/** spec/cluster/disruptions.mu:249 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
   state.calls = x.wrote(
-    14,
+    18,
     mapValues(
       state.calls,
       targets => merge(
@@ -670,32 +688,32 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:245 */
+/** spec/cluster/disruptions.mu:253 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.suspects = x.wrote(15, emptySet<NodeId>())
-  state.rebooted = x.wrote(16, emptySet<NodeId>())
+  state.suspects = x.wrote(19, emptySet<NodeId>())
+  state.rebooted = x.wrote(20, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:249 */
+/** spec/cluster/disruptions.mu:257 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:251) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:259) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '252:49').rightlyFenced, target)
-  x.assert(17, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
-  x.assert(18, 'fencedOnce', rightly || !has(state.rebooted, target))
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '260:49').rightlyFenced, target)
+  x.assert(21, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
+  x.assert(22, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:256 */
+/** spec/cluster/disruptions.mu:264 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
-  if (x.asked(19, action === 'reboot')) {
+  if (x.asked(23, action === 'reboot')) {
     state.calls = x.wrote(
-      20,
+      24,
       put(
         state.calls,
         node,
@@ -705,19 +723,19 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:259 */
+/** spec/cluster/disruptions.mu:267 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
-  if (!x.asked(21, get(state.calls, node) !== null)) return x.refuse(21) // the call was no reboot
+  if (!x.asked(25, get(state.calls, node) !== null)) return x.refuse(25) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
-    if (!x.asked(22, has(targets, target))) return x.refuse(22) // the call was no reboot
-    if (x.asked(23, done2 && valueAt(targets, target, '261:17'))) {
-      state.suspects = x.wrote(24, without(state.suspects, setOf<NodeId>([target])))
-      state.rebooted = x.wrote(25, union(state.rebooted, setOf<NodeId>([target])))
+    if (!x.asked(26, has(targets, target))) return x.refuse(26) // the call was no reboot
+    if (x.asked(27, done2 && valueAt(targets, target, '269:17'))) {
+      state.suspects = x.wrote(28, without(state.suspects, setOf<NodeId>([target])))
+      state.rebooted = x.wrote(29, union(state.rebooted, setOf<NodeId>([target])))
     }
     state.calls = x.wrote(
-      26,
+      30,
       size(targets) === 1
         ? dropKeys(state.calls, setOf<NodeId>([node]))
         : merge(
@@ -728,7 +746,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:237 */
+/** spec/cluster/disruptions.mu:245 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -742,33 +760,37 @@ const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 238, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 239, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 199, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 201, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'assign', file, line: 203, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 5 */ { kind: 'assign', file, line: 204, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 6 */ { kind: 'assign', file, line: 208, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 209, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 8 */ { kind: 'assign', file, line: 210, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 9 */ { kind: 'assign', file, line: 222, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 10 */ { kind: 'when', file, line: 229, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 11 */ { kind: 'when', file, line: 229, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 12 */ { kind: 'when', file, line: 230, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 13 */ { kind: 'assert', file, line: 234, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 14 */ { kind: 'assign', file, line: 243, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 15 */ { kind: 'assign', file, line: 246, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 16 */ { kind: 'assign', file, line: 247, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 17 */ { kind: 'assert', file, line: 253, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 18 */ { kind: 'assert', file, line: 254, column: 24, text: 'rightly or target not in rebooted' },
-  /* 19 */ { kind: 'if', file, line: 257, column: 8, text: 'action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 257, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 21 */ { kind: 'when', file, line: 260, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 22 */ { kind: 'when', file, line: 260, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 23 */ { kind: 'if', file, line: 261, column: 8, text: 'done and targets[target]' },
-  /* 24 */ { kind: 'assign', file, line: 262, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 25 */ { kind: 'assign', file, line: 263, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 26 */ { kind: 'assign', file, line: 265, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 246, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 247, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 201, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 203, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 206, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 207, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'assign', file, line: 209, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 7 */ { kind: 'assign', file, line: 210, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 8 */ { kind: 'assign', file, line: 211, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 9 */ { kind: 'assign', file, line: 215, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 10 */ { kind: 'assign', file, line: 216, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 11 */ { kind: 'assign', file, line: 217, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 12 */ { kind: 'assign', file, line: 218, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 13 */ { kind: 'assign', file, line: 230, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 14 */ { kind: 'when', file, line: 237, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 15 */ { kind: 'when', file, line: 237, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 238, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 17 */ { kind: 'assert', file, line: 242, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 18 */ { kind: 'assign', file, line: 251, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 19 */ { kind: 'assign', file, line: 254, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 20 */ { kind: 'assign', file, line: 255, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 21 */ { kind: 'assert', file, line: 261, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 22 */ { kind: 'assert', file, line: 262, column: 24, text: 'rightly or target not in rebooted' },
+  /* 23 */ { kind: 'if', file, line: 265, column: 8, text: 'action == "reboot"' },
+  /* 24 */ { kind: 'assign', file, line: 265, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 25 */ { kind: 'when', file, line: 268, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 26 */ { kind: 'when', file, line: 268, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 27 */ { kind: 'if', file, line: 269, column: 8, text: 'done and targets[target]' },
+  /* 28 */ { kind: 'assign', file, line: 270, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 29 */ { kind: 'assign', file, line: 271, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 30 */ { kind: 'assign', file, line: 273, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -783,6 +805,11 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
       durable: false,
     },
     { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    {
+      name: 'peers',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
     { name: 'reviews', shape: { kind: 'map', key: { kind: 'node' }, of: ReviewShape }, durable: false },
     { name: 'suspects', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'rebooted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -797,12 +824,12 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:184 */
+/** spec/cluster/disruptions.mu:185 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '6360ab956cfd9d804b2a75e071e4293be7744e3fdb31a3260925b38b2bba22d2',
+  hash: 'f26d160dd799eea4815e36ccee981b13bfc4d497c9a05623cf5ff3fbf9f39898',
   config: settingsOfNoNeedlessDisruption.fields,
   phases: [],
   state: rulesOfNoNeedlessDisruption.state,
@@ -877,38 +904,38 @@ function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:288 */
+/** spec/cluster/disruptions.mu:296 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:293) */
+/** A fault ends the comparison. (spec/cluster/disruptions.mu:301) */
 function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:294 */
+/** spec/cluster/disruptions.mu:302 */
 function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:295 */
+/** spec/cluster/disruptions.mu:303 */
 function onParametersCompared(x: DryRunHoldsWork, { change }: ParametersCompared, node: NodeId): void {
   if (x.asked(4, change === 'Reloadable')) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:298 */
+/** spec/cluster/disruptions.mu:306 */
 function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(5, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/disruptions.mu:301 */
+/** spec/cluster/disruptions.mu:309 */
 function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, state.predicted !== null)) return x.refuse(6) // no dry run covers the action
@@ -922,14 +949,14 @@ function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: Node
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:309 */
+/** spec/cluster/disruptions.mu:317 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/disruptions.mu:313 */
+/** spec/cluster/disruptions.mu:321 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -943,17 +970,17 @@ const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
 }
 
 const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 314, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 315, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 289, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 290, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 296, column: 8, text: 'change == Reloadable' },
-  /* 5 */ { kind: 'if', file, line: 299, column: 8, text: 'condition == None' },
-  /* 6 */ { kind: 'when', file, line: 302, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'when', file, line: 302, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 8 */ { kind: 'assert', file, line: 306, column: 29, text: 'action in actions or precedesStop' },
-  /* 9 */ { kind: 'assign', file, line: 307, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 10 */ { kind: 'assert', file, line: 310, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 322, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 323, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 297, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 298, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 304, column: 8, text: 'change == Reloadable' },
+  /* 5 */ { kind: 'if', file, line: 307, column: 8, text: 'condition == None' },
+  /* 6 */ { kind: 'when', file, line: 310, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'when', file, line: 310, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 8 */ { kind: 'assert', file, line: 314, column: 29, text: 'action in actions or precedesStop' },
+  /* 9 */ { kind: 'assign', file, line: 315, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 10 */ { kind: 'assert', file, line: 318, column: 28, text: 'outstanding == {}' },
 ]
 
 const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -966,12 +993,12 @@ const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:282 */
+/** spec/cluster/disruptions.mu:290 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/disruptions',
-  hash: 'ced6c746189597cd8b97726bc04658ae3acb71174559e264113129776fcb1c9f',
+  hash: 'd6295564ac7c4a4b398e2de9d8a9ee95e51f8363444d2dc8d5be39af5ca46e29',
   config: settingsOfDryRunHolds.fields,
   phases: [],
   state: rulesOfDryRunHolds.state,

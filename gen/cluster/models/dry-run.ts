@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'ff5ea5501e421c014bb00442b8a53e6ea1755bc702cfedddb06e2c93df83b3ef',
+  hash: '3b1f339af24bd7d9da15e8a022988b7f00bdfdd03a9f9a720ba1378985f74ca1',
   config: settings.fields,
   phases: [],
   state: rules.state,

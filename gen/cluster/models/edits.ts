@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '98b9854da83935311069ba38448abef62a5f57449833c901af8b1a9370783ba4',
+  hash: 'e075151679f80e170803b5742cca0d47d298a2fca7bcce06cb8e5ad41e2ddd5f',
   config: settings.fields,
   phases: [],
   state: rules.state,

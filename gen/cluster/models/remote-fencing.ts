@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '3dc205c84565b2ab6619ce92194873d8bfba0418d573e8c51dfd667eecd4b176',
+  hash: '5ef74c2a6f385dd82f42940176255055a8d72ce674a3a908ad9d725527053db8',
   config: settings.fields,
   phases: [],
   state: rules.state,

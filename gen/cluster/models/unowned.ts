@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '732b76e7792f68b2aaa0155ce7663eb1c58770485571162fc4aa1c9f4c84d0da',
+  hash: '213269c69a8159190b0ee28575e6dc8fee3d8b3c6e73538f1f02f83f25be2805',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'c4d26e628736e1de1dbb55d7502ef4c309991dc3114ad20a24f7dcb48ee8ac54',
+  hash: '7420979cef45ff44bfee0ba9f3390e2407774246cc29b8771c08d5522415acab',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '290c251524518b9594934a77913768737923fa8f13be0bad3d4f1e1d91736c13',
+  hash: '21ae496e2b641d53eac494faee7e4f5bfd7e051ddaf95bb7de225181fbec7c0e',
   config: settings.fields,
   phases: [],
   state: rules.state,
