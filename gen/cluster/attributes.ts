@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '5fa36735d58fc9128e5fa07666fd4b5599c7dcb9b5db2c15aa6ec72409165525',
+  hash: '49e90a0a8ccd608013ff593934d2bb5fc4448d4ebef952ef1d7f36fb1e7c029b',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

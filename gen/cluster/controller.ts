@@ -2974,7 +2974,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '385ba8192611dbfd7d3acaf56a23dc810e1837cf8b00a97a21c07cdab4542920',
+  hash: 'a2d3b0a288561fb3a43e5953741cca18bc05f11375e65ec4fad50521e96b3e63',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

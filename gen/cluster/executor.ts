@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '3535d2c9516754e33c82ebfbce4ea88d6e6deb56ceafe63a959ed48801036152',
+  hash: '956b77ec7d7ce9907efde8a9a450447869de5c998de2b6c724fc64eb3084c4fb',
   config: settings.fields,
   phases: [],
   state: rules.state,

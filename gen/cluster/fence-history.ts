@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'ab406410800f054b0e3a474fee2cea133b787a0ef5c7611368a54057b913e654',
+  hash: 'c756d5eb41b61f8ab389f851fe35c306f9301e1b61aff631fe320839124ea57f',
   config: settings.fields,
   phases: [],
   state: rules.state,

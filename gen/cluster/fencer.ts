@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'b12a24f5a2a46f1cd50c1faac44cf468ef6f72f1cf59cdbf42648b7b21369a13',
+  hash: '93e4e432b7c96b1c87e2b90da535e721161b05788977a1c9383f8379f996cf95',
   config: settings.fields,
   phases: [],
   state: rules.state,

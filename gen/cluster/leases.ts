@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '4c44c9e702cbe3cc227af283b389d83b2d143c51b66b652934ba0c3b9f1858f8',
+  hash: 'be1bdf7cdd2b3ed3d394b4f19598e279182653423f6727786a51bbc911e33f84',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -59,7 +59,7 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:138)
+ * (spec/cluster/migration.mu:154)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -260,6 +260,28 @@ export function withSafeMigrations(cib: Cib): Cib {
       setOf<string>(nodeHistoryOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)),
     )
   }
+  return withoutMigrationOf(cib, barred)
+}
+
+/**
+ * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
+ * (spec/cluster/migration.mu:132)
+ */
+export function withSafeMigrationsByDigest(cib: Cib): Cib {
+  let barred: SortedSet<string> = emptySet<string>()
+  for (const node of cib.nodes.items) {
+    for (const h of nodeHistoryOf(node).histories.items) {
+      const changed = h.outcomes.items.some(o => o.interval === 0 && !o.latest && o.parameters !== 'Same')
+      if (changed && mayRun(h.outcomes)) {
+        barred = union(barred, setOf<string>([h.name]))
+      }
+    }
+  }
+  return withoutMigrationOf(withSafeMigrations(cib), barred)
+}
+
+/** spec/cluster/migration.mu:143 */
+export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
     values: mapOf<string, Value>([['allow-migrate', alter(valueOne, { text: 'false', truth: false })]]),
@@ -273,26 +295,26 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:141) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:157) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '143:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '159:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:147 */
+/** spec/cluster/migration.mu:163 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '149:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '150:24').place ?? 0, '150:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '165:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '166:24').place ?? 0, '166:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:154)
+ * (spec/cluster/migration.mu:170)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

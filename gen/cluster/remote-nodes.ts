@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '66e0c297f357df393c23329cc881d8a9d21e04763379ca3aeaf1de461759a341',
+  hash: '057ba5b2a7ff602097c89c6d579e6bcf2931a96c1fdbfb4d7369f5a6cee4ba9a',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '5c390c453092dbd7354d70a947b28db5c5390b380c8f450ae3b51b30b82413ba',
+  hash: '96027b28019d82a34d866af73c19a43cc10ae6d7a1b9ad169aff72d12abb8818',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,6 +8,7 @@
 /// - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
 ///   fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
 /// - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
+///   It is also repeated if the target rejoins meanwhile and the cluster uses unfencing, which may have undone the call.
 /// - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
@@ -19,7 +20,7 @@ use totem/types: Regular
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/scheduler: Transition
 use policy/values: merged, emptyContext, textValue
-use cluster/fencer: CallFenceAgent, FenceAgentResult, QueryTopology
+use cluster/fencer: CallFenceAgent, FenceAgentResult, FencingWanted, QueryTopology
 use cluster/messages: Cluster, Execute, FencingOrdered, ParametersCompared, Planned, SequenceNumber
 use cluster/outcomes: Instance, Job, nodeHistoryOf, runs, sorted
 use cluster/peers: activeIn, isClean, isOnline, withNodeHistory
@@ -195,6 +196,8 @@ monitor NoNeedlessDisruption {
     rebooted: set<Node> = {}
     /// For each fencer, the targets of its calls of devices. The value is false if the target was lost again since the call.
     calls: map<Node, map<Node, bool>> = {}
+    /// The nodes whose latest request is for unfencing.
+    unfencing: set<Node> = {}
   }
 
   on ConditionChanged(machine, instance, condition) at node {
@@ -255,8 +258,12 @@ monitor NoNeedlessDisruption {
     rebooted := {}
   }
   on FencingOrdered(node: target) at node { suspect({ target }) }
+  on FencingWanted(node: target, request) at node {
+    unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }
+  }
   /// An attempt begins with this query.
   on QueryTopology(node: target) at node {
+    when target not in unfencing else "unfencing disturbs nothing"
     let rightly = node in reviews and target in reviews[node].rightlyFenced
     assert noNeedlessFencing: rightly or target in suspects + rebooted
     assert fencedOnce: rightly or target not in rebooted

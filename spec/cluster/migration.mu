@@ -125,6 +125,22 @@ fn withSafeMigrations(cib: Cib): Cib {
   for node in cib.nodes {
     barred := barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) }
   }
+  return withoutMigrationOf(cib, barred)
+}
+
+/// The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
+fn withSafeMigrationsByDigest(cib: Cib): Cib {
+  var barred: set<text> = {}
+  for node in cib.nodes {
+    for h in nodeHistoryOf(node).histories {
+      let changed = exists o in h.entries: o.interval == 0 and not o.isLastFailure and o.parameters != Same
+      if changed and mayRun(h.entries) { barred := barred + { h.name } }
+    }
+  }
+  return withoutMigrationOf(withSafeMigrations(cib), barred)
+}
+
+fn withoutMigrationOf(cib: Cib, barred: set<text>): Cib {
   let never = NameValueSet(
     rule: Known(true),
     values: { "allow-migrate": valueOne with { text: "false", truth: Some(false) } }

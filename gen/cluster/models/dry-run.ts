@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '3b1f339af24bd7d9da15e8a022988b7f00bdfdd03a9f9a720ba1378985f74ca1',
+  hash: '5bcfbcf8118675252c4ecbe7c006f2425bfdab1e9f4267735c59e83070e40ca8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'e075151679f80e170803b5742cca0d47d298a2fca7bcce06cb8e5ad41e2ddd5f',
+  hash: 'd3e94ca8a8a5f245d27dc5a9298db88ce52b6d278b49bbcd19ad3531f9fef4c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

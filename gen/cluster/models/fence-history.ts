@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5bf30f0e4670850498f2bcd9c50218a00dc74aeba9df7dbf629c786b21c8117e',
+  hash: 'd8ab1b75a4e4c7bb2efa24e71f50e21f073e69cf06b4c48c9ba463c58856a984',
   config: settings.fields,
   phases: [],
   state: rules.state,

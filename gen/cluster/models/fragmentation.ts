@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '1364e522c4a33f0eb00d3d551332437396d210a4db23e7902bd1ecaf920fc425',
+  hash: '39fbd78aedd98f8a491b268e64206966284311c22b68804972244427f902105f',
   config: settings.fields,
   phases: [],
   state: rules.state,

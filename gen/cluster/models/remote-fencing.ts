@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '5ef74c2a6f385dd82f42940176255055a8d72ce674a3a908ad9d725527053db8',
+  hash: 'c428a91c81966e5384d2599c132fc82c3d65313251703b31cf95edb6ed95c8e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'b37fe2dd55e17f6c4f21e5fb8da59f43e78854c059e7b45721d7c57341c83cef',
+  hash: '42b36bd23d6bfdf050667faed0caa3c959d575791b76ce93722d2da1915020f2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '213269c69a8159190b0ee28575e6dc8fee3d8b3c6e73538f1f02f83f25be2805',
+  hash: '67be7ac6ae08735c6c20c4669d527b13088ba2f6a813230039fe033a906925da',
   config: settings.fields,
   phases: [],
   state: rules.state,

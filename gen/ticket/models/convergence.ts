@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '7420979cef45ff44bfee0ba9f3390e2407774246cc29b8771c08d5522415acab',
+  hash: '2079ddceb99f0aab6986f70a8a6976c5c18aa8902a4b5d555af466ea8b06f362',
   config: settings.fields,
   phases: [],
   state: rules.state,

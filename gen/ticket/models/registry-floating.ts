@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '21ae496e2b641d53eac494faee7e4f5bfd7e051ddaf95bb7de225181fbec7c0e',
+  hash: 'e701dbc8391a7ea9ada01c1d5823254cf4f6deaf44a1697629f430418a776222',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,4 +1,5 @@
 import { dryRun } from '../../advise/cib/dry-run/dry-run.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { Request } from '../../runtime/protocol/request.ts'
 import type { Predict } from '../../simulate/cluster/dry-runs.ts'
@@ -15,7 +16,7 @@ export const predict: Predict = async (ask, request, now) => {
     const live = await liveCib(node)
     return dryRun(live, await change.propose(node, live), now, () => true)
   } catch (error) {
-    if (error instanceof Refusal) return undefined
+    if (error instanceof Refusal || error instanceof WrongRequest) return undefined
     throw error
   }
 }

@@ -2,17 +2,16 @@ import { readFileSync } from 'node:fs'
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
-import type { KnetSystem } from '../ring/knet/transport.ts'
+import type { KnetOptions } from '../ring/knet/transport.ts'
 import type { OpenLinks } from '../ring/tls/links.ts'
-import { openUdp } from '../ring/udp.ts'
+import { openUdp, type Transport } from '../ring/udp.ts'
 
 /** A daemon's interface to the operating system. The cluster simulation replaces it. */
 export interface System {
   readonly clock: Clock
   readonly files: Files
   readonly openUdp: typeof openUdp
-  /** Replaces the sockets and the clock of knet. */
-  readonly knet?: KnetSystem
+  readonly openKnet: (options: KnetOptions) => Promise<Transport>
   readonly openLinks: OpenLinks
   readonly openControl: typeof openControl
   /** A request to the control socket of another daemon on this machine. */
@@ -24,6 +23,8 @@ export interface System {
 /** Most daemons never load TLS. */
 const openLinks: OpenLinks = async options => (await import('../ring/tls/mesh.ts')).openMesh(options, realClock)
 
+const openKnet: System['openKnet'] = async options => (await import('../ring/knet/transport.ts')).openKnet(options)
+
 function bootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
@@ -32,4 +33,13 @@ function bootId(): string {
   }
 }
 
-export const realSystem: System = { clock: realClock, files: realFiles, openUdp, openLinks, openControl, ask, bootId }
+export const realSystem: System = {
+  clock: realClock,
+  files: realFiles,
+  openUdp,
+  openKnet,
+  openLinks,
+  openControl,
+  ask,
+  bootId,
+}

@@ -51,18 +51,8 @@ export async function openTransport(
   }
   const udpu = { self, port, addresses, blockUnlisted, codec: evsCodec(protocol), deliver, ...(keys && { envelope }) }
   if (knet) {
-    const { openKnet } = await import('../ring/knet/transport.ts')
     const onUdpu = (any: boolean) => host()?.configure('Totempg', { netmtu: knet.packets[any ? 'udpu' : 'knet'] })
-    const { soon } = system.clock
-    transport = await openKnet({
-      ...udpu,
-      onUdpu,
-      soon,
-      settings: knet.settings,
-      keys: keys ?? [],
-      log,
-      system: system.knet,
-    })
+    transport = await system.openKnet({ ...udpu, onUdpu, settings: knet.settings, keys: keys ?? [], log })
   } else transport = await system.openUdp(udpu)
   return transport
 }

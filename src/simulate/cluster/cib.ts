@@ -14,8 +14,7 @@ export interface CibFacts {
   readonly tickets: readonly string[]
   /** Nodes have to unfence themselves before they start anything. */
   readonly unfences: boolean
-  /** `no-quorum-policy` is `ignore`. */
-  readonly ignoresQuorum: boolean
+  readonly noQuorumPolicy: string
   /** The longest interval of a monitor, in milliseconds. */
   readonly longestInterval: number
 }
@@ -62,8 +61,8 @@ export function factsOf(site: SiteSetup): CibFacts {
   const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
   const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
-  const ignoresQuorum = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text === 'ignore'
-  return { root, unfences, ignoresQuorum, primitives, tickets: [...tickets], longestInterval }
+  const noQuorumPolicy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'
+  return { root, unfences, noQuorumPolicy, primitives, tickets: [...tickets], longestInterval }
 }
 
 /** This string occurs in a CIB in which the operator has put a node or a resource into maintenance. */

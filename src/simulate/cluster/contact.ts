@@ -56,7 +56,7 @@ function separates({ kind, on, unit }: Fault, machines: readonly Machine[]): boo
 
 /** Whether the cluster itself has ended this process: by fencing, or by halting at a full disk. */
 function isOwnDoing(world: World, { machine, error }: Process): boolean {
-  if (machine.switchedOff.size === bothSupplies.length) return true
+  if (machine.switchedOff.size === bothSupplies.length) return !machine.site?.unfences
   return error?.message.includes('ENOSPC') === true && !faultOn(world, machine, 'fsync-fails')
 }
 

@@ -61,11 +61,11 @@ export function attributesWritten({ processes, nodeid }: Machine): boolean {
   return [...current].every(([name, one]) => seen?.get(name)?.exact === (one.private ? undefined : one.current?.exact))
 }
 
-/** The transient promotion score that this node has for itself. */
-export function scoreAt({ processes, nodeid }: Machine, resource: string): string | null {
+/** The value of a transient attribute that this node has for itself. */
+export function attributeAt({ processes, nodeid }: Machine, name: string): string | null {
   const host = processes.get('node')?.host
   const table = host && machineState(host.node, host.state(), 'Attributes')?.table
-  return table?.get(nodeid)?.get(`master-${resource}`)?.current?.exact ?? null
+  return table?.get(nodeid)?.get(name)?.current?.exact ?? null
 }
 
 /** The ticket's status at this site's member, if the member and a node both run on one machine. */

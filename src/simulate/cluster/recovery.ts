@@ -62,6 +62,8 @@ function isIdle(world: World, machine: Machine, checked: boolean): boolean {
   const { units, processes, agents, busyAt } = machine
   // A fencing that fails halfway may leave the machine off until the repair.
   if (!checked && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
+  // A node that cannot fence itself for lack of quorum makes each node that joins it do so.
+  if (!checked && machine.site?.noQuorumPolicy === 'suicide') return true
   if (units.some(unit => !keptDown(world, machine, unit) && !isRunning(machine, unit))) return false
   if (!checked || !isRunning(machine, 'node')) return true
   if (processes.get('node')?.terminating || world.clock.now() - busyAt < quietTime) return false

@@ -3,7 +3,7 @@ import { codes } from '../../runtime/resources/agents/operation.ts'
 import type { Program } from '../../runtime/resources/agents/program.ts'
 import { serialOf } from './cib.ts'
 import { confirm, countGoodMonitor, doubt, isDoubted } from './conditions.ts'
-import { scoreAt } from './daemon-state.ts'
+import { attributeAt } from './daemon-state.ts'
 import { isAgentFault, type Kind } from './schedule.ts'
 import { request } from './system.ts'
 import { type Instance, type Machine, report, setInstance, violate, type World } from './world.ts'
@@ -91,8 +91,7 @@ export function resourceAgent(
     if (task === 'migrate_to' && !migrate(world, machine, resource, { target, began, code }))
       return { code: codes.generic }
     waitsForDaemon = true
-    if (env.OCF_RESKEY_sets_attribute && recurring)
-      yield request(world, machine, 'node', { do: 'attribute-set', name: `state-${primitive}`, value: '1' })
+    if (env.OCF_RESKEY_sets_attribute && recurring) yield setAttribute(world, machine, `state-${primitive}`, '1')
     // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
     if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
       yield* setScore(world, machine, resource)
@@ -117,11 +116,16 @@ function metadataOf(agent: string): string {
   return `<resource-agent name="simulated">${parameters}${actions}</resource-agent>`
 }
 
+/** A new value aborts the transition, which no dry run can foresee. */
+function setAttribute(world: World, machine: Machine, name: string, value: string | null): Promise<unknown> {
+  if (value !== attributeAt(machine, name)) report(world, machine, { kind: 'Interfered' })
+  return request(world, machine, 'node', { do: 'attribute-set', name, value })
+}
+
 /** Sets the promotion score as `crm_master` does, and waits for the daemon's answer. */
 function* setScore(world: World, machine: Machine, resource: string): Generator<Promise<unknown>, void> {
   const instance = machine.resources.get(resource)
   const value = instance ? String(instance.promoted ? 10 : 5) : null
-  if (value !== scoreAt(machine, resource)) report(world, machine, { kind: 'Interfered' })
   if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
   // The agent also sets a dampened and a private attribute, as the ping and PAF agents do.
   for (const more of [
@@ -129,7 +133,7 @@ function* setScore(world: World, machine: Machine, resource: string): Generator<
     { name: 'private', private: true },
   ])
     request(world, machine, 'node', { do: 'attribute-set', value, ...more }).catch(() => undefined)
-  yield request(world, machine, 'node', { do: 'attribute-set', name: `master-${resource}`, value })
+  yield setAttribute(world, machine, `master-${resource}`, value)
 }
 
 /** Moves the resource regardless of the ring's state, sometimes even if the agent reports a failure. Returns whether it moved. */

@@ -8,7 +8,8 @@ export function watchQuorum(world: World): void {
   /** The daemons that have had quorum on their current ring. */
   const entitled = new WeakSet<Process>()
   const had = new Map<Machine, Set<string>>(world.machines.map(one => [one, new Set()]))
-  const lacksQuorum = (process: Process): boolean => !entitled.has(process) && !isQuorate(process.machine)
+  const lacksQuorum = (process: Process): boolean =>
+    process.machine.site?.noQuorumPolicy !== 'ignore' && !entitled.has(process) && !isQuorate(process.machine)
 
   function checkStart(process: Process, { job }: Execute): void {
     const { machine } = process
@@ -16,14 +17,14 @@ export function watchQuorum(world: World): void {
     if (job.task !== 'start' || !site?.primitives.has(job.name) || !lacksQuorum(process)) return
     // With `no-quorum-policy=freeze`, a partition recovers the resources that it has.
     const partition = site.machines.filter(one => membersAt(machine)?.has(one.nodeid))
-    if (site.remotes.length === 0 && !site.ignoresQuorum && !partition.some(one => had.get(one)?.has(job.name)))
+    if (site.remotes.length === 0 && !partition.some(one => had.get(one)?.has(job.name)))
       violate(world, 'withQuorum', `${name} starts ${job.name} without quorum`)
   }
 
   function checkFencing(process: Process, target: NodeId): void {
     const { machine } = process
     const absent = machine.site?.machines.find(one => one.nodeid === target && !membersAt(machine)?.has(target))
-    if (absent && !machine.site?.ignoresQuorum && clusterAt(machine) && lacksQuorum(process))
+    if (absent && clusterAt(machine) && lacksQuorum(process))
       violate(world, 'withQuorum', `${machine.name} begins to fence ${absent.name} without quorum`)
   }
 

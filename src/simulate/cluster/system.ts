@@ -7,7 +7,8 @@ import { type Request, readRequest } from '../../runtime/protocol/request.ts'
 import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
 import type { KnetSettings } from '../../runtime/ring/knet/settings.ts'
-import { createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
+import { openKnet } from '../../runtime/ring/knet/transport.ts'
+import { type bindEndpoint, createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
 import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
 import type { Json } from '../../trace/values.ts'
@@ -24,18 +25,16 @@ const socketBuffer = 200
 export function systemOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>): System {
   const clock = clockOf(world, process)
   const openUdp: System['openUdp'] = async options => udpOf(world, process, peers, { ...options, soon: clock.soon })
+  const bind: typeof bindEndpoint = async (self, bound) => {
+    const { addresses, link } = bound as KnetSettings['links'][number]
+    return endpoint({ datagrams: socketOf(world, process, peers, { self, addresses }, link) }, addresses)
+  }
   return {
     clock,
     files: filesOf(world, process),
     bootId: () => String(process.machine.bootedAt),
     openUdp,
-    knet: {
-      clock,
-      bind: async (self, bound) => {
-        const { addresses, link } = bound as KnetSettings['links'][number]
-        return endpoint({ datagrams: socketOf(world, process, peers, { self, addresses }, link) }, addresses)
-      },
-    },
+    openKnet: options => openKnet({ ...options, soon: clock.soon, system: { bind, clock } }),
     openLinks: linksOver(openUdp),
     openControl: async (_, handlers) => {
       process.control = handlers

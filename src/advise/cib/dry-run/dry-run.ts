@@ -1,3 +1,4 @@
+import { withSafeMigrationsByDigest } from '../../../../gen/cluster/migration.ts'
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
 import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
@@ -138,7 +139,7 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
     if (one.name === confirmFenced) return asFenced(one)
     return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one
   })
-  return rec({ ...start, cib: rec({ ...cib, nodes: new List(nodes) }) })
+  return rec({ ...start, cib: withSafeMigrationsByDigest(rec({ ...cib, nodes: new List(nodes) })) })
 }
 
 function changesOf(
@@ -161,7 +162,14 @@ function changesOf(
       )
       return nodes.length === 0 ? [] : { what, resource, nodes }
     })
+  // A placement lacks the resources that were deleted earlier and have stayed active, as in maintenance mode.
+  const orphans = [...ran].flatMap(([action, nodes]): PlacementChange[] => {
+    const [task, resource = ''] = action.split(' ')
+    const configured = Object.hasOwn(before, resource) || Object.hasOwn(after, resource)
+    return task === 'stop' && !configured ? [{ what: 'Stop', resource, nodes }] : []
+  })
   return [
+    ...orphans,
     ...placementChanges(before, after).map(
       (one): PlacementChange =>
         one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,

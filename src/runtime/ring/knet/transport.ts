@@ -11,17 +11,17 @@ import type { Clock } from './machines.ts'
 import { type KnetSettings, type Log, optionalLinks } from './settings.ts'
 
 /** The inherited `UdpOptions` apply to peers that use udpu on link 0. */
-interface KnetOptions extends UdpOptions {
+export interface KnetOptions extends UdpOptions {
   readonly settings: KnetSettings
   readonly keys: readonly Authkey[]
   readonly log: Log
   /** Called when the first peer starts to use udpu, and when the last one stops. */
   readonly onUdpu: (any: boolean) => void
   /** The real sockets and clock by default. */
-  readonly system?: KnetSystem | undefined
+  readonly system?: KnetSystem
 }
 
-export interface KnetSystem {
+interface KnetSystem {
   readonly bind: typeof bindEndpoint
   readonly clock: Clock
 }
