@@ -1081,7 +1081,7 @@ function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:16 */
+/** spec/cluster/controller/requests.mu:15 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1100,7 +1100,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:22:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:21:9'),
         )
         break matched
       }
@@ -1139,7 +1139,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:75 */
+/** spec/cluster/controller/requests.mu:74 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(207, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1156,7 +1156,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:81 */
+/** spec/cluster/controller/requests.mu:80 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
@@ -1167,7 +1167,7 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:88 */
+/** spec/cluster/controller/requests.mu:87 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
@@ -1175,7 +1175,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   if (!x.asked(213, state.phase === 'Acting')) return x.refuse(213)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:92:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -1183,9 +1183,9 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -1761,7 +1761,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:38)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:37)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -1774,13 +1774,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:43:30'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:42:30'),
     action,
   ), { delay: 0, barred: unusable })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:47 */
+/** spec/cluster/controller/requests.mu:46 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -1797,7 +1797,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:59)
+ * (spec/cluster/controller/requests.mu:58)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -1808,7 +1808,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:69)
+ * (spec/cluster/controller/requests.mu:68)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -1824,7 +1824,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:104)
+ * (spec/cluster/controller/requests.mu:103)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1841,18 +1841,18 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(58, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:116:36'),
-        'spec/cluster/controller/requests.mu:116:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:115:36'),
+        'spec/cluster/controller/requests.mu:115:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:118:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:117:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:117:9',
+          'spec/cluster/controller/requests.mu:116:9',
         ),
       })
     } else if (x.asked(59, has(keysOf(state.reports), n))) {
@@ -1861,10 +1861,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:122:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:122:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:121:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:121:48').own,
           ),
-          'spec/cluster/controller/requests.mu:122:9',
+          'spec/cluster/controller/requests.mu:121:9',
         ),
       })
     }
@@ -1877,7 +1877,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:127:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:126:46')] as const
           ),
         ),
       ),
@@ -2658,18 +2658,18 @@ const sites: readonly Site[] = [
   /* 49 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 8, text: 'node == self' },
   /* 50 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 31, column: 8, text: 'node in beingRebooted()' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 50, column: 8, text: 'self in nodes' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 50, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 54 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 105, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 106, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'n in keys(before.hosts)' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 121, column: 17, text: 'n in keys(reports)' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 8, text: 'given.hosts != before.hosts' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 127, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 128, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 131, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 49, column: 8, text: 'self in nodes' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 49, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 54 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 70, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 105, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 114, column: 10, text: 'n in keys(before.hosts)' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 120, column: 17, text: 'n in keys(reports)' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 125, column: 8, text: 'given.hosts != before.hosts' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 127, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
   /* 64 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -2809,18 +2809,18 @@ const sites: readonly Site[] = [
   /* 200 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
   /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
   /* 202 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
-  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
   /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
   /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
   /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },

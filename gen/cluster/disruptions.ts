@@ -851,7 +851,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
 export interface DryRunHoldsConfig {}
 
 export interface DryRunHoldsState {
-  /** The actions of the latest dry run, while its change is under way, and those of them that have not begun. */
+  /** The actions of the latest dry run, while its change is in progress, and those of them that have not begun. */
   readonly predicted: SortedSet<RoleChange> | null
   readonly outstanding: SortedSet<RoleChange>
   readonly armed: SortedSet<Named>

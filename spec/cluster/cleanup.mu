@@ -4,7 +4,7 @@
 /// replaces it, so the cluster never forgets where a resource runs. The scheduler does not see it, and therefore schedules that probe.
 /// `CleanupInFlight` (cluster/models/configuration-changes) and `CleanupOfClone` (cluster/models/ordinary-day) check this.
 
-use policy/cib: Cib, History
+use policy/cib: Cib
 use cluster/outcomes: Job, NodeHistory, hasConfiguredAgent, isObsolete, jobFor, mayRun, nodeHistoryOf, showsFailure,
   withoutFailures
 use cluster/peers: withNodeHistory

@@ -286,7 +286,7 @@ signal ChangeCompleted
 
 monitor DryRunHolds {
   state {
-    /// The actions of the latest dry run, while its change is under way, and those of them that have not begun.
+    /// The actions of the latest dry run, while its change is in progress, and those of them that have not begun.
     predicted: set<RoleChange>? = None
     outstanding: set<RoleChange> = {}
   }

@@ -22,6 +22,23 @@ const archive = path.join(shippedFolder(), 'earlier')
 const last = path.join(archive, readdirSync(archive).sort().at(-1) as string)
 const released: Source[] = JSON.parse(gunzipSync(readFileSync(last)).toString()).sources
 const minutes = 180_000
+/** Parts of version 3 of the controllers' protocol that have no counterpart in version 4 (src/docs/reference/modules.md). */
+const withdrawn: Readonly<Record<string, readonly string[]>> = {
+  'cluster/attributes': ['WithdrawUpdate', 'WithdrawUpdateShape'],
+  'cluster/outcomes': [
+    'replaces',
+    'inheriting',
+    'restarting',
+    'reloaded',
+    'withRoute',
+    'cleaned',
+    'spared',
+    'erased',
+    'stopAgain',
+  ],
+  'cluster/reload': ['instanceOf', 'isOutdated', 'outdatedOn', 'withReloads', 'reloading'],
+  'cluster/steps': ['promotingAfterProbes'],
+}
 
 test('every name of the last release can still be used from its module', { timeout: minutes }, async () => {
   const users = await Promise.all(
@@ -32,7 +49,7 @@ test('every name of the last release can still be used from its module', { timeo
           'name' in item && item.kind !== 'mutant' ? (item.name.serialised ?? item.name.text) : [],
         ),
         ...uses.flatMap(use => (use.exported ? use.names.map(name => name.text) : [])),
-      ]
+      ].filter(name => !withdrawn[source.module]?.includes(name))
       return {
         module: `user${i}`,
         file: `user${i}.mu`,
@@ -62,7 +79,7 @@ test('every export and model of the last release still exists', { timeout: minut
     if (!before.has(`${module}.ts`)) return []
     const kept = new Set(exportsOf(`library/${module}.ts`, now))
     return exportsOf(`${module}.ts`, file => before.get(file) ?? '').flatMap(name =>
-      kept.has(name) ? [] : `${module}: ${name}`,
+      kept.has(name) || withdrawn[module]?.includes(name) ? [] : `${module}: ${name}`,
     )
   })
   expect(lost).toEqual([])

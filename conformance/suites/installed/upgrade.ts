@@ -115,7 +115,7 @@ function mixedRing(commit: string): Scenario {
   }
 }
 
-export const upgrades: readonly Scenario[] = ['ffd3991', 'da85fb7'].flatMap(commit => [
+export const upgrades: readonly Scenario[] = ['ffd3991', 'da85fb7', 'dc21f0e0'].flatMap(commit => [
   upgrade(commit),
   mixedRing(commit),
 ])

@@ -19,7 +19,12 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { Assignment, AttributeUpdate, AttributeValue } from '../../cluster/attribute-values.ts'
-import { type UpdateAttribute, UpdateAttributeShape } from '../../cluster/attributes.ts'
+import {
+  type AttributeUpdated,
+  AttributeUpdatedShape,
+  type UpdateAttribute,
+  UpdateAttributeShape,
+} from '../../cluster/attributes.ts'
 import { type Announced, AnnouncedShape, type Cluster, type Run, RunShape } from '../../cluster/messages.ts'
 import { valueOne } from '../../cluster/outcomes.ts'
 import {
@@ -86,6 +91,7 @@ export interface AttributeCallsConfig {
 
 export interface AttributeCallsState {
   readonly calls: number
+  readonly answers: number
   readonly fencedOnce: SortedSet<NodeId>
   readonly notified: boolean
   readonly armed: SortedSet<Named>
@@ -99,6 +105,7 @@ type AttributeCallsWork = Work<AttributeCallsConfig, AttributeCallsState>
 function fresh(): AttributeCallsState {
   return {
     calls: 0,
+    answers: 0,
     fencedOnce: emptySet<NodeId>(),
     notified: false,
     armed: emptySet(),
@@ -109,6 +116,7 @@ function fresh(): AttributeCallsState {
 function copy(state: AttributeCallsState): Open<AttributeCallsState> {
   return {
     calls: state.calls,
+    answers: state.answers,
     fencedOnce: state.fencedOnce,
     notified: state.notified,
     armed: state.armed,
@@ -119,6 +127,7 @@ function copy(state: AttributeCallsState): Open<AttributeCallsState> {
 function react(name: string): Reaction<AttributeCallsWork> {
   return match<string, Reaction<AttributeCallsWork>>(name)
     .with('start', () => () => {})
+    .with('AttributeUpdated', () => x => onAttributeUpdated(x))
     .with('SetScore', () => (x, { body }) => onSetScore(x, body as SetScore))
     .with('SetPing', () => (x, { body }) => onSetPing(x, body as SetPing))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
@@ -126,12 +135,18 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/attributes.mu:47 */
+/** spec/cluster/models/attributes.mu:48 */
+function onAttributeUpdated(x: AttributeCallsWork): void {
+  const { state } = x
+  state.answers = x.wrote(1, int(state.answers + 1, '48:36'))
+}
+
+/** spec/cluster/models/attributes.mu:49 */
 function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
   score(x, node)
 }
 
-/** spec/cluster/models/attributes.mu:48 */
+/** spec/cluster/models/attributes.mu:50 */
 function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
   const { self } = x
   update(
@@ -146,42 +161,42 @@ function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void 
   )
 }
 
-/** spec/cluster/models/attributes.mu:51 */
+/** spec/cluster/models/attributes.mu:53 */
 function onRun(x: AttributeCallsWork, { job }: Run): void {
   const { config, self, state } = x
-  if (x.asked(1, job.task === 'promote')) {
+  if (x.asked(2, job.task === 'promote')) {
     x.emit(PromotedByScore$({ kind: 'PromotedByScore', resource: job.name }))
   }
-  if (x.asked(2, job.task === 'start' && config.atStart)) {
+  if (x.asked(3, job.task === 'start' && config.atStart)) {
     score(x, self)
   }
-  if (!x.asked(3, job.notifies !== null)) return x.refuse(3) // the operation is not a post-notification
+  if (!x.asked(4, job.notifies !== null)) return x.refuse(4) // the operation is not a post-notification
   const key = job.notifies
   if (key !== null) {
-    if (!x.asked(4, key.moment === 'post')) return x.refuse(4) // the operation is not a post-notification
-    state.notified = x.wrote(5, true)
+    if (!x.asked(5, key.moment === 'post')) return x.refuse(5) // the operation is not a post-notification
+    state.notified = x.wrote(6, true)
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:57 */
+/** spec/cluster/models/attributes.mu:59 */
 function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   const { state } = x
-  if (!x.asked(6, msg.kind === 'Fenced')) return x.refuse(6) // the input does not report a fenced node
+  if (!x.asked(7, msg.kind === 'Fenced')) return x.refuse(7) // the input does not report a fenced node
   if (msg.kind === 'Fenced') {
     const { node, done: done2 } = msg
-    if (!x.asked(7, done2)) return x.refuse(7) // the input does not report a fenced node
-    state.fencedOnce = x.wrote(8, union(state.fencedOnce, setOf<NodeId>([node])))
+    if (!x.asked(8, done2)) return x.refuse(8) // the input does not report a fenced node
+    state.fencedOnce = x.wrote(9, union(state.fencedOnce, setOf<NodeId>([node])))
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:38 */
+/** spec/cluster/models/attributes.mu:39 */
 function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
   const { state } = x
-  state.calls = x.wrote(0, int(state.calls + 1, '39:14'))
+  state.calls = x.wrote(0, int(state.calls + 1, '40:14'))
   x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
 }
 
-/** spec/cluster/models/attributes.mu:42 */
+/** spec/cluster/models/attributes.mu:43 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
   const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
@@ -208,20 +223,22 @@ const settings: Settings<AttributeCallsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 39, column: 5, text: 'calls := calls + 1', field: 'calls' },
-  /* 1 */ { kind: 'if', file, line: 52, column: 8, text: 'job.task == "promote"' },
-  /* 2 */ { kind: 'if', file, line: 53, column: 8, text: 'job.task == "start" and config.atStart' },
-  /* 3 */ { kind: 'when', file, line: 54, column: 10, text: 'job.notifies is Some(key) and key.qualifier == "post"', reason: 'the operation is not a post-notification' },
-  /* 4 */ { kind: 'when', file, line: 54, column: 40, text: 'key.qualifier == "post"', reason: 'the operation is not a post-notification' },
-  /* 5 */ { kind: 'assign', file, line: 55, column: 5, text: 'notified := true', field: 'notified' },
-  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 7 */ { kind: 'when', file, line: 58, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 8 */ { kind: 'assign', file, line: 59, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+  /* 0 */ { kind: 'assign', file, line: 40, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'assign', file, line: 48, column: 25, text: 'answers := answers + 1', field: 'answers' },
+  /* 2 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task == "promote"' },
+  /* 3 */ { kind: 'if', file, line: 55, column: 8, text: 'job.task == "start" and config.atStart' },
+  /* 4 */ { kind: 'when', file, line: 56, column: 10, text: 'job.notifies is Some(key) and key.qualifier == "post"', reason: 'the operation is not a post-notification' },
+  /* 5 */ { kind: 'when', file, line: 56, column: 40, text: 'key.qualifier == "post"', reason: 'the operation is not a post-notification' },
+  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'notified := true', field: 'notified' },
+  /* 7 */ { kind: 'when', file, line: 60, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 8 */ { kind: 'when', file, line: 60, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 9 */ { kind: 'assign', file, line: 61, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
 const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
   state: [
     { name: 'calls', shape: { kind: 'int' }, durable: false },
+    { name: 'answers', shape: { kind: 'int' }, durable: false },
     { name: 'fencedOnce', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'notified', shape: { kind: 'bool' }, durable: false },
   ],
@@ -232,20 +249,20 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
 
 /** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:28) */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
-  hears: SetScore | SetPing | Run | Announced,
+  hears: AttributeUpdated | SetScore | SetPing | Run | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: 'b92f8700bc48967c2bd089326b488ba089b66db088eee658e775e4ddbbf7d0c3',
+  hash: '3d5aefec57c39ebe6956478534edf40a438afe7b196d33de266b4f7d917ebab8',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [SetScoreShape, SetPingShape, RunShape, AnnouncedShape],
+  hears: [AttributeUpdatedShape, SetScoreShape, SetPingShape, RunShape, AnnouncedShape],
   sends: [],
   emits: [UpdateAttributeShape, ScoreRequestedShape, PromotedByScoreShape],
   sites,

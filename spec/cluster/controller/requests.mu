@@ -7,7 +7,6 @@ use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor,
 use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, withNodeHistory
 use cluster/progress: indexOf
-use cluster/recovery: lineage
 use cluster/steps: withHostsRemapped, runScheduler
 use cluster/cleanup: CleanupRequest, afterCleanup, resourcesOf
 use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged, FencingOrdered

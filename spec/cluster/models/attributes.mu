@@ -5,16 +5,16 @@ use policy/cib: Promotion
 use cluster/controller: Controller
 use cluster/messages: Announced, Cluster, RunAgent
 use cluster/attribute-values: AttributeUpdate, AttributeValue
-use cluster/attributes: Attributes, UpdateAttribute
+use cluster/attributes: Attributes, AttributeUpdated, UpdateAttribute
 use cluster/executor: Executor
 use cluster/fence-levels: Topology
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
-use cluster/outcomes: valueOne
+use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, sized
 use cluster/models/world: FragileDisk, Trials
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, Part, Mend, working
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, LoseToken, Part, Mend, working
 
 signal SetScore(node: Node)
 signal SetPing(private: bool)
@@ -32,6 +32,7 @@ machine AttributeCalls {
   }
   state {
     calls: int = 0
+    answers: int = 0
     fencedOnce: set<Node> = {}
     notified: bool = false
   }
@@ -44,6 +45,7 @@ machine AttributeCalls {
     let value = one() with { promotion: Some(Promotion(name: "web", number: None, score: 1)) }
     update(AttributeUpdate(node: node, name: "master-web", assignment: Assign(value)))
   }
+  on AttributeUpdated { answers := answers + 1 }
   on SetScore(node) { score(node) }
   on SetPing(private) {
     update(AttributeUpdate(node: self, name: "pingd", assignment: Assign(one()), private: private, dampen: Some(5s)))
@@ -98,7 +100,26 @@ model ScoreRestart of AttributeRules {
     operator Kill at members <= 1
   }
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 17_314
+  expect holds, distinct 26_665
+}
+
+/// The ring forms again while the agents start and set their scores. No agent waits for it, and no transition misses a score.
+model ScoreDuringReform of AttributeRules {
+  nodes members { AttributeCalls { atStart: true } }
+  world {
+    operator LoseToken(node in { 1 }) at room <= 1
+    timers early <= 1
+  }
+  begins idle: forall n in members: n.Controller.members == { 1, 2 }
+  always answeredAtOnce: forall n in members: n.answers == n.calls
+  always scoreBeforeResult:
+    forall n in members:
+      n.Controller.phase == Acting
+        implies forall m, h in n.replica.cluster.hosts:
+          m in keys(n.Controller.attributes)
+            or no r in nodeHistoryOf(n.replica.cluster.cib.nodes[h]).histories: runs(r.entries)
+  sometimes whileReforming: exists n in members: n.Attributes.phase == Suspended and n.updates != {}
+  expect holds, distinct 32_907
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
@@ -130,7 +151,7 @@ model ScoreFenced {
   always voided:
     forall n in strong:
       1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
-  expect holds, distinct 2_025
+  expect holds, distinct 3_349
 }
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.
@@ -150,7 +171,7 @@ model AttributeDampened of AttributeRules {
     exists n in members: exists _, a in n.table[n.id]: not a.private
     ~> exists n in members: n.Controller.attributes != {}
   sometimes delayed: exists n in members: exists _, a in n.table[n.id]: not a.private and a.written == None
-  expect holds, distinct 2_958
+  expect holds, distinct 5_062
 }
 
 /// The score that a start sets aborts the transition. The instance must still be notified of its start.
@@ -166,5 +187,5 @@ model ScoreNotified {
   }
   always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 34
+  expect holds, distinct 36
 }

@@ -41,7 +41,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 12_233
+  expect holds, distinct 14_296
 }
 
 /// A pair undergoes any two of these: a killed daemon, a power loss, a split, a failing operation and a shutdown.
@@ -63,13 +63,13 @@ model PairFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 53_982
+  expect holds, distinct 87_733
 }
 
 /// A pair undergoes any three of them.
 model PairThreeFaults of PairFaults {
   world { faults <= 3 }
-  expect holds
+  expect holds, distinct 641_456
 }
 
 /// A pair undergoes any four, and may lose its token as well.
@@ -78,7 +78,7 @@ model PairFourFaults of PairFaults {
     operator LoseToken(node in { 1 }) at room <= 1
     faults <= 4
   }
-  expect holds
+  expect holds, distinct 4_327_627
 }
 
 /// Three nodes undergo any two faults and commands.
@@ -95,13 +95,13 @@ model ClusterFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
-  expect holds
+  expect holds, distinct 289_048
 }
 
 /// Three nodes undergo any three.
 model ClusterThreeFaults of ClusterFaults {
   world { faults <= 3 }
-  expect holds
+  expect holds, distinct 2_490_170
 }
 
 /// A lost token forms the ring again at any moment of a move, and a message may be delivered in the transitional configuration.
@@ -117,7 +117,7 @@ model PairReforms of PairFaults {
     faults <= 3
   }
   always eventually recovers: true
-  expect holds
+  expect holds, distinct 114_433
 }
 
 /// A daemon that restarts forms a ring of its own before it finds its peer.
@@ -131,7 +131,7 @@ model PairBootsAlone of PairFaults {
   }
   always eventually recovers: true
   within rings: forall o in room: o.highest <= 6
-  expect holds
+  expect holds, distinct 916_579
 }
 
 /// Each node has one probe or start at a time, and two resources to probe.
@@ -144,7 +144,7 @@ model PairWindow of PairFaults {
   always withinWindow: forall n in members: forall _, count in n.index.load: count <= 1
   always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
   sometimes defers: exists n in members: n.backlog != {}
-  expect holds, distinct 2_296
+  expect holds, distinct 3_425
 }
 
 /// All daemons are killed while the resource keeps running, and restart in any order.
@@ -156,7 +156,7 @@ model ClusterRestartsAll of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
-  expect holds, distinct 39_280
+  expect holds, distinct 80_260
 }
 
 /// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
@@ -173,7 +173,7 @@ model PairMaintenance of ClusterGuarantees {
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
   within oneRequest: size(2.pending) <= 1
   within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
-  expect holds, distinct 14_810
+  expect holds, distinct 16_465
 }
 
 /// A shutdown waits for a stop, however slow, and no node is fenced.
@@ -185,7 +185,7 @@ model ClusterShutdown of ClusterGuarantees {
   always notFenced: FencedIsOff.off == {}
   leadsTo leaves: 1.wishes != [] ~> not 1.up
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 136
+  expect holds, distinct 144
 }
 
 /// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
@@ -216,7 +216,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].nodeState != None
         and b.served
         and not b.released
-  expect holds, distinct 9_135
+  expect holds, distinct 14_050
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -229,7 +229,7 @@ model ClusterOneFencer of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 126
+  expect holds, distinct 158
 }
 
 /// No survivor reaches both devices of the only level.
@@ -239,7 +239,7 @@ model ClusterSplitLevel of ClusterOneFencer {
     Controller { initial: sized(3) }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 150
+  expect holds, distinct 182
 }
 
 /// A device that is no longer wired to its node has been disabled.
@@ -254,7 +254,7 @@ model ClusterDisabledDevice of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   sometimes moves: 2.Trials.active
-  expect holds, distinct 38
+  expect holds, distinct 46
 }
 
 /// The promoted instance loses its daemon or its link, and an operation may fail.
@@ -275,7 +275,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 7_123
+  expect holds, distinct 11_398
 }
 
 /// The daemon of the promoted instance restarts while its node is in maintenance.
@@ -291,7 +291,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
     restarts
     operator Kill at { 2 } <= 1
   }
-  expect holds, distinct 150
+  expect holds, distinct 278
 }
 
 /// The resource is removed from the CIB while its daemon is down.
@@ -308,7 +308,7 @@ model PairOrphan of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 2 } <= 1
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
-  expect holds, distinct 1_828
+  expect holds, distinct 3_209
 }
 
 /// The resource is removed while a restarted daemon waits for its peer, before the first probe.
@@ -322,7 +322,7 @@ model StartupOrphan of PairOrphan {
   world {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds, distinct 232
+  expect holds, distinct 251
 }
 
 /// A probe fails on a node without quorum, under `no-quorum-policy=freeze`.
@@ -352,5 +352,5 @@ model PairFailingNotify of ClusterGuarantees {
   begins settled: forall n in members: n.Controller.members == { 1, 2 }
   always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 1_197
+  expect holds, distinct 1_213
 }

@@ -2,8 +2,8 @@
 
 use cluster/properties: placesOf
 use cluster/models/cibs: sized, bare, promotable, unpromoted
-use cluster/models/world: LoseDisk, Command, OperatorRequest, web
-use cluster/models/abstract-ring: DaemonExited, Part, Tear, Mend, Kill, KillAll
+use cluster/models/world: Controlled, LoseDisk, Command, OperatorRequest, web
+use cluster/models/abstract-ring: Rooms, DaemonExited, Part, Tear, Mend, Kill, KillAll
 use cluster/models/combined-faults: ClusterGuarantees
 
 /// A pair splits, one or both halves accept a change, and the halves merge.
@@ -25,7 +25,7 @@ model PairChanges of ClusterGuarantees {
         implies b.replica.cluster.source != ""
   sometimes conflict: exists n in members: n.discarded != []
   within oneRequest: sum([size(n.pending) for n in members where n.up]) <= 1
-  expect holds, distinct 22_309
+  expect holds, distinct 55_105
 }
 
 /// One node of a pair is fenced, misses a change and returns.
@@ -47,7 +47,7 @@ model PairReturns of ClusterGuarantees {
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
         implies b.replica.cluster.source != ""
 
-  expect holds, distinct 10_979
+  expect holds, distinct 16_819
 }
 
 /// A change reaches only the node that submitted it, and the majority accepts another change.
@@ -69,7 +69,7 @@ model ClusterTornChange of ClusterGuarantees {
       and size(2.wishes) <= 1
       and (2.pending == {} or 2.Controller.members == { 2, 3 })
       and (1.pending == {} or 4.torn != {} or 4.highest > 3)
-  expect holds, distinct 11_768
+  expect holds, distinct 29_017
 }
 
 /// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.
@@ -92,7 +92,7 @@ model ClusterLostDisk of ClusterGuarantees {
   within inTurn:
     if 1.acknowledged == {} then 1.up and 2.up and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
     else 2.up or not 1.up
-  expect holds, distinct 61_062
+  expect holds, distinct 142_674
 }
 
 /// Parameters change while the resource is started, promoted or demoted.
@@ -106,7 +106,7 @@ model ChangeInFlight of ClusterGuarantees {
     operator Command(wish in { Redefine }) at members <= 2
   }
   always takesEffect: 1.idle implies not 1.outdated
-  expect holds, distinct 116
+  expect holds, distinct 154
 }
 
 /// A wrong parameter is corrected. The transition that clears the failure still includes the ban that the failure caused.
@@ -114,7 +114,7 @@ model ChangeCorrects of ChangeInFlight {
   nodes members { Trials { misconfigured: true } }
   always takesEffect: 1.idle implies not 1.outdated
   sometimes starts: 1.active
-  expect holds, distinct 73
+  expect holds, distinct 80
 }
 
 /// One change requires both a reload and a demotion.
@@ -122,7 +122,7 @@ model ChangeDemotes of ChangeInFlight {
   nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Trials { reloads: true } }
   always takesEffect: 1.idle implies not 1.outdated
   sometimes demoted: Redefine in 1.acknowledged and 1.idle and 1.active and not 1.Trials.promoted
-  expect holds, distinct 89
+  expect holds, distinct 84
 }
 
 /// A cleanup and a change of parameters arrive in any order while actions are in flight.
@@ -131,7 +131,7 @@ model CleanupInFlight of ChangeInFlight {
     operator Command(wish in { Redefine, Cleanup }) at members <= 3
   }
   always eventually idles: 1.idle
-  expect holds, distinct 2_298
+  expect holds, distinct 3_172
 }
 
 /// Standby outlasts a restart.
@@ -148,5 +148,26 @@ model PairStandby of ClusterGuarantees {
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
   always staysInStandby: Standby in 1.acknowledged and 1.up and 1.idle implies 1 not in placesOf(ActiveOnce.active, web)
-  expect holds, distinct 5_988
+  expect holds, distinct 9_035
+}
+
+/// Nodes 1 and 2 have a later release. A ring uses the newest protocol that all its members have, and the resource still fails over.
+model MixedReleases of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: sized(3) },
+    Replicator { protocol: 5 }
+  }
+  nodes older: 1 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: sized(3) } }
+  nodes room: 1 of Rooms
+  world {
+    gone after DaemonExited
+    operator Kill at { 1, 3 } <= 1
+  }
+  begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
+  always commonProtocol:
+    forall n in members:
+      n.Controller.phase == Acting implies n.Replicator.protocol == (if 3 in n.replicas then 4 else 5)
+  sometimes failsOver: 2.Trials.active
+  expect holds, distinct 93
 }

@@ -107,7 +107,7 @@ model FencerLevels {
   sometimes afterRejoining: 1.believed and not 1.away
   sometimes bySupplies: 1.believed and 1.called == "right" and 1.off == {}
   sometimes staysOff: 1.believed and 1.off == { "left", "right" }
-  expect holds, distinct 729
+  expect holds, distinct 1_211
 }
 
 // ---------------------------------------------------------------- two fencers of one target

@@ -19,7 +19,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 1_315
+  expect holds, distinct 1_801
 }
 
 /// The stop after a lost ticket does not wait for an unrelated action.
@@ -34,7 +34,7 @@ model LeaseBesideStuck of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 311
+  expect holds, distinct 326
 }
 
 /// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
@@ -66,7 +66,7 @@ model LeaseFailedDemotion of ClusterGuarantees {
   }
   always deadman: 1.up and 1.Trials.promoted and 1.replica.cluster.cib.tickets == {} implies 1.Controller.fencing != {}
   sometimes fenced: 1.up and 1.Trials.promoted and 1.Controller.fencing != {}
-  expect holds, distinct 249
+  expect holds, distinct 251
 }
 
 /// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.
@@ -84,7 +84,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   }
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
-  expect holds, distinct 10_492
+  expect holds, distinct 16_815
 }
 
 /// A grant is not restored from disk.
@@ -101,7 +101,7 @@ model GrantAfterReboot of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds, distinct 114
+  expect holds, distinct 124
 }
 
 /// A site reports a revoked ticket as vacant only when its resources have stopped, even if a stop fails or a daemon dies.
@@ -122,5 +122,5 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 37_624
+  expect holds, distinct 58_002
 }

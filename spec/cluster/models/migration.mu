@@ -116,7 +116,7 @@ model MigrationSourceLost of Migration {
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 84_306
+  expect holds, distinct 99_668
 }
 
 model MigrationTargetLost of Migration {
@@ -124,7 +124,7 @@ model MigrationTargetLost of Migration {
     gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds, distinct 32_636
+  expect holds, distinct 31_755
 }
 
 /// A half of the migration reports a failure.
@@ -143,7 +143,7 @@ model MigrationUnseen of Migration {
     operator Tear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds, distinct 39_021
+  expect holds, distinct 49_792
 }
 
 /// The guest has another agent, and node 1 is in standby.
@@ -189,7 +189,7 @@ model MigrationOfClone of Migration {
   always undisturbed: forall o in room: o.guests != {}
   sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
   always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
-  expect holds, distinct 4_196
+  expect holds, distinct 3_592
 }
 
 /// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
@@ -207,5 +207,5 @@ model MigrationOfCloneProbed of MigrationOfClone {
   }
   always undisturbed: true
   within rings: forall o in room: o.highest <= 4
-  expect holds, distinct 18_195
+  expect holds, distinct 20_502
 }

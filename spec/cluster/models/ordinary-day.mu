@@ -31,7 +31,7 @@ model CleanupOfClone of ClusterGuarantees {
     operator Command(wish in { Cleanup, Standby }) at { 1 } <= 2
   }
   sometimes moves: 2.address
-  expect holds
+  expect holds, distinct 1_717
 }
 
 /// An unmanaged resource is stopped and started by hand, and is then managed again.
@@ -47,7 +47,7 @@ model StartedByHand of ClusterGuarantees {
     operator Recover at members <= 1
   }
   sometimes keepsRunning: 1.idle and 1.active and 1.own.failures != [] and Resume in 1.acknowledged
-  expect holds
+  expect holds, distinct 2_764
 }
 
 /// The parameters change in maintenance mode, and are changed back.
@@ -57,7 +57,7 @@ model ChangedBack of ClusterGuarantees {
     operator Command(wish in { Maintain, RedefineInMaintenance, Restore }) at members <= 3
   }
   sometimes restored: 1.idle and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds
+  expect holds, distinct 3_664
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.
@@ -69,7 +69,7 @@ model FencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   within rings: forall o in room: o.highest <= 7
-  expect holds
+  expect holds, distinct 14_450
 }
 
 /// The device answers late. Meanwhile the rebooted node rejoins, and loses its daemon again.
@@ -85,7 +85,7 @@ model PairFencedOnce of ClusterGuarantees {
     operator Kill at { 1 } <= 2
   }
   within rings: forall o in room: o.highest <= 5
-  expect holds
+  expect holds, distinct 6_637
 }
 
 stack Previewing = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
@@ -109,5 +109,5 @@ model DryRuns of ClusterGuarantees {
   always allAsPredicted:
     (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
   sometimes predicts: DryRunHolds.outstanding != {}
-  expect holds
+  expect holds, distinct 8_833
 }

@@ -47,7 +47,7 @@ model RemoteOrphaned of RemoteRules {
   }
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.id == 4 and m.open and m.Controller.idle
-  expect holds, distinct 2_996
+  expect holds, distinct 3_438
 }
 
 /// The satellite becomes unreachable, and may return at any time.
@@ -75,7 +75,7 @@ model RemoteUnrelated of RemoteRules {
     4.Controller.inGracePeriod == { 1 }
       and not 4.Controller.aborted
       and exists s in inFlight(4.Controller.steps): taskOf(s) == "start"
-  expect holds, distinct 43_276
+  expect holds, distinct 44_100
 }
 
 /// The satellite's connection breaks while a change of parameters restarts the resource.
@@ -86,7 +86,7 @@ model RemoteInFlight of RemoteRules {
   }
   leadsTo restarted: 3.Console.acknowledged != {} ~> OnSatellite.starts == 2
   always unfenced: not OnSatellite.shot
-  expect holds, distinct 4_910
+  expect holds, distinct 5_388
 }
 
 /// The satellite shuts down cleanly.
@@ -99,7 +99,7 @@ model RemoteLeaves of RemoteRules {
   /// The stop ends before the shutdown is escalated.
   within inTime: not 1.up or 1.RemoteExecutor.phase == Working or not 1.Trials.active
   sometimes left: not 1.up and exists m in members: m.Trials.active
-  expect holds, distinct 224
+  expect holds, distinct 131
 }
 
 /// The satellite's daemon is killed during its shutdown. A stop that is still pending leaves the resource active, so the node is fenced.
@@ -110,7 +110,7 @@ model RemoteDiesLeaving of RemoteRules {
     operator Kill at satellite <= 1
   }
   sometimes fenced: OnSatellite.shot and exists m in members: m.Trials.active
-  expect holds
+  expect holds, distinct 1_028
 }
 
 /// The satellite is fenced and boots, possibly before the device has answered.
@@ -123,7 +123,7 @@ model RemoteReturns of RemoteRules {
   }
   within tenures: forall m in members: m.serial <= 5
   sometimes back: OnSatellite.starts == 2
-  expect holds, distinct 2_971
+  expect holds, distinct 3_097
 }
 
 /// The satellite's daemon is killed and restarts.
@@ -136,5 +136,5 @@ model RemoteRestarts of RemoteRules {
   within tenures: forall m in members: m.serial <= 3
   sometimes found:
     not OnSatellite.stopped and not OnSatellite.shot and forall m in members: m.serial == 3 and m.Controller.idle
-  expect holds, distinct 182_068
+  expect holds, distinct 182_143
 }

@@ -175,19 +175,19 @@ model TotemMerges of TotemOfTwo {
 model TotemSynchronises of TotemOfTwo {
   world { crashes <= 1 }
   refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds
+  expect holds, distinct 641
 }
 /// A message that still waits for the token is delivered on the next ring.
 model TotemCarries of TotemCrashes {
   sometimes carries: exists n in members: n.carried
   refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds
+  expect holds, distinct 5_571
 }
 /// A lost token brings a new ring of the same members.
 model TotemRepeats of TotemCrashes {
   sometimes repeats: exists n in members: n.repeated
   refines room: RoomOfTwo { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds
+  expect holds, distinct 5_571
 }
 /// Each node may start on a ring of its own.
 model TotemBoots of TotemOfTwo {
@@ -196,5 +196,5 @@ model TotemBoots of TotemOfTwo {
   within rings: forall n in members: n.highestRingSeq <= 5
   within hops: forall n in members: n.myHop <= 10
   refines room: RoomBoots { 1.observed as 1.observed, 2.observed as 2.observed }
-  expect holds
+  expect holds, distinct 9_446
 }

@@ -36,7 +36,7 @@ model ClusterRules {
 /// One node crashes.
 model ClusterCrash of ClusterRules {
   world { crashes <= 1 }
-  expect holds, distinct 100
+  expect holds, distinct 124
 }
 
 /// One node is cut off, and the others fence it.
@@ -45,7 +45,7 @@ model ClusterPart of ClusterRules {
     gone after DaemonExited
     operator Part(alone in { 1, 2, 3 }) at room <= 1
   }
-  expect holds, distinct 533
+  expect holds, distinct 922
 }
 
 /// The partition heals before or while the others fence the node.
@@ -54,7 +54,7 @@ model ClusterMend of ClusterPart {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
-  expect holds, distinct 3_453
+  expect holds, distinct 7_899
 }
 
 /// The node restarts after it was fenced.
@@ -67,13 +67,13 @@ model ClusterReturn of ClusterPart {
   sometimes back:
     exists n in members:
       n.id == 1 and n.Controller.phase == Acting and n.Controller.members == { 1, 2, 3 } and n.Controller.ring.seq > 5
-  expect holds, distinct 1_030
+  expect holds, distinct 2_238
 }
 
 /// The node rejoins before the device has reported that it was fenced.
 model ClusterReturnsFirst of ClusterReturn {
   nodes members { RoomPort { slow: true } }
-  expect holds, distinct 1_128
+  expect holds, distinct 2_566
 }
 
 /// The resource dies, and a monitor detects the failure.
@@ -92,7 +92,7 @@ model ClusterWatched of ClusterPart {
   world {
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 715
+  expect holds, distinct 1_291
 }
 
 /// A stop fails and its node is fenced, or a start fails and another node runs the resource.
@@ -102,7 +102,7 @@ model ClusterFailing of ClusterRules {
     operator Part(alone in { 1 }) at room <= 1
     operator Fail at members <= 1
   }
-  expect holds, distinct 770
+  expect holds, distinct 1_317
 }
 
 /// An acknowledged grant reaches every later quorate ring, even without fencing.
@@ -129,7 +129,7 @@ model ClusterOrders {
         and b.Controller.ring.seq >= a.Controller.ring.seq
         implies "shop" in keys(b.replica.cluster.cib.tickets)
   sometimes grants: forall n in members: "shop" in keys(n.replica.cluster.cib.tickets)
-  expect holds, distinct 311_184
+  expect holds, distinct 444_613
 }
 
 /// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.
@@ -163,14 +163,14 @@ model ClusterCatchesUp {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 33_852
+  expect holds, distinct 67_221
 }
 
 /// Liveness: the resource eventually runs again.
 model ClusterRegains of ClusterReturn {
   fair weak deliver, timers, restarts
   always eventually serves: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 1_030
+  expect holds, distinct 2_238
 }
 
 /// Without fencing, a node that is cut off still runs the resource when another node starts it.
@@ -179,5 +179,5 @@ model ClusterUnfenced of ClusterPart {
   world {
     gone after DaemonExited
   }
-  expect violated once in 17 steps
+  expect violated once in 23 steps
 }

@@ -2,7 +2,7 @@
 
 use cluster/controller: Controller
 use cluster/attributes: Attributes
-use cluster/models/attributes: AttributeDampened, ScoreFenced, ScoreNotified, ScoreRestart
+use cluster/models/attributes: AttributeDampened, ScoreDuringReform, ScoreFenced, ScoreNotified, ScoreRestart
 use cluster/models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost,
   MigrationUnseen
 
@@ -35,6 +35,19 @@ mutant ScoreOutlivesFencing of Attributes on ScoreFenced {
 mutant DampeningNotResumed of Attributes on AttributeDampened {
   change `for name, attribute in attributes { dampen(name, attribute) }` to ``
   caught by written
+}
+
+/// An agent's write of an attribute waits for the new ring.
+mutant WriteWaitsForRing of Attributes on ScoreDuringReform {
+  change `emit AttributeUpdated(id, result: result)` to `if phase == Sharing { emit AttributeUpdated(id, result: result) }`
+  caught by answeredAtOnce
+}
+
+/// Undelivered updates are sent again only after the status reports, which already hold their agents' results.
+mutant UpdatesFollowReports of Attributes on ScoreDuringReform {
+  change `for id, p in updates { submit(id, p) }` to ``
+  change `if self in void { updates := {} }` to `for id, p in updates { submit(id, p) }`
+  caught by scoreBeforeResult
 }
 
 /// A private attribute is passed to the scheduler.

@@ -72,7 +72,7 @@ describe('a model as a TLA+ module', () => {
     // All of these run the controller's machines, or have clocks.
     const ofFaults = [
       ['cluster', 'combined-faults edits fragmentation attributes migration fence-history watchdog unowned'],
-      ['cluster', 'configuration-changes leases remote-fencing'],
+      ['cluster', 'configuration-changes leases ordinary-day remote-fencing'],
       ['ticket', 'registry registry-floating convergence site-outages'],
     ]
       .flatMap(([folder, names]) => names.split(' ').map(name => `${folder}/models/${name}`))
@@ -141,9 +141,18 @@ describe('a model as a TLA+ module', () => {
         'PrimaryUntold',
         'Reboots',
         ...['Counts', 'Hole', 'Settles'].map(one => `Recovery${one}`),
-        ...['InFlight', 'Leaves', 'Loss', 'Noted', 'Orphaned', 'Restarts', 'Returns', 'Rules', 'Unrelated'].map(
-          one => `Remote${one}`,
-        ),
+        ...[
+          'DiesLeaving',
+          'InFlight',
+          'Leaves',
+          'Loss',
+          'Noted',
+          'Orphaned',
+          'Restarts',
+          'Returns',
+          'Rules',
+          'Unrelated',
+        ].map(one => `Remote${one}`),
         'Resources3',
         'ResourcesBeyond',
         'ResourcesMixed',

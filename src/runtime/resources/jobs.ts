@@ -1,10 +1,10 @@
 import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/messages.ts'
-import { failed } from '../../../gen/cluster/outcomes.ts'
+import { cancelsMonitors, failed, type Job } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
-import { codes, foundActive, type Operation, statuses, undegraded } from './agents/operation.ts'
+import { type ActionResult, codes, foundActive, type Operation, statuses, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
 import { type ResourceContext, seconds } from './context.ts'
 import type { Inheritance } from './inherited.ts'
@@ -49,6 +49,8 @@ export function jobRunner(
   const metadataOf = agentMetadata(executor)
   /** Recurring monitors whose last result was degraded. Only changes of that state are logged. */
   const degraded = new Set<string>()
+  /** By instance and interval: the exit codes of the recurring monitors whose last result was a failure. */
+  const failing = new Map<string, Map<number, number>>()
   /** Probes outside any transition: of resources that the previous daemon left active, after a cleanup, or for a migration. */
   const unplanned = new Set<string>()
 
@@ -59,6 +61,21 @@ export function jobRunner(
       ? parameterChange(setOf(drift.names), drift.ofStart, setOf(metadata?.reloadable ?? []))
       : 'Restarting'
     sendSignal(rec({ kind: 'ParametersCompared', job, change }))
+  }
+
+  /** A monitor that keeps failing in the same way is logged once, and again when it recovers. */
+  function logResult(job: Job, result: ActionResult): void {
+    const [text, instance] = [resultText(job, result), instanceOf(job)]
+    const failures = failing.get(instance) ?? new Map<number, number>()
+    const before = failures.get(job.interval)
+    if (cancelsMonitors(job)) failures.clear()
+    else if (text === undefined) failures.delete(job.interval)
+    else if (job.interval > 0) failures.set(job.interval, result.code)
+    if (failures.size > 0) failing.set(instance, failures)
+    else failing.delete(instance)
+    if (text !== undefined && before !== result.code) log('resource', text)
+    if (text === undefined && before !== undefined && result.status === statuses.done)
+      log('resource', `the monitor of ${job.name} succeeds again`)
   }
 
   /** An operator has reported that the resource has failed. */
@@ -82,9 +99,8 @@ export function jobRunner(
     const { status, code } = ended
     calls.ended(operation, ended)
     inherited?.note(job, operation, ended)
-    const text = resultText(job, ended)
-    if (text !== undefined) log('resource', text)
     const monitor = `${resource} ${interval}`
+    logResult(job, ended)
     if (interval > 0 && foundActive(ended) && degraded.has(monitor) !== (undegraded(code) !== code)) {
       if (!degraded.delete(monitor)) degraded.add(monitor)
       log('resource', degradedText(job, ended))
