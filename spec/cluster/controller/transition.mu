@@ -5,7 +5,7 @@
 
 use policy/cib: Cib
 use policy/values: durationValue
-use cluster/outcomes: Job, NodeHistory, nodeHistoryOf, sameResource, withPendingOperation, withFailuresCleared,
+use cluster/outcomes: mayRun, Job, NodeHistory, nodeHistoryOf, sameResource, withPendingOperation, withFailuresCleared,
   withoutHistory, withoutMonitor, busy, cancelsMonitors, isMonitorEntry, isProbe, outcomesOf, withTransientValue
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
@@ -275,6 +275,10 @@ part of Controller {
         if Some(h) == place() { own := withFailuresCleared(own, name) }
       }
       DeleteHistory(h, name) => {
+        // The instances of an anonymous clone share one history per node, and each of them schedules its deletion.
+        let mayBeActive = exists one in hostHistory(h).histories: one.name == name and mayRun(one.entries)
+        when not mayBeActive or no r in replica.cluster.cib.resources: r.name == name
+          else "the history shows the agent with which the resource has to be stopped"
         setHostHistory(h, withoutHistory(hostHistory(h), name))
         commandSatellite(h, DropHistory(name))
         if Some(h) == place() { own := withoutHistory(own, name) }
