@@ -1,11 +1,16 @@
-import { predict } from '../../../src/cli/cluster/predict.ts'
+import { predict } from '../../../src/advise/cib/dry-run/predict.ts'
+import { random } from '../../../src/core/random.ts'
+import type { TMutant } from '../../../src/lang/typed.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import type { Spec } from '../../../src/simulate/cluster/daemons.ts'
 import { runSchedule } from '../../../src/simulate/cluster/run.ts'
 import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
-import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
-import { createSteering, type Lineage, type Steering } from '../../../src/simulate/cluster/steering.ts'
+import { shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
+import { createSteering, type Lineage } from '../../../src/simulate/cluster/steering.ts'
+import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
+import type { Violation } from '../../../src/simulate/cluster/world.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
+import { type Compiler, createCompiler, type FaultyProgram } from './faulty-program.ts'
 
 const suite = 'simulation-mutants'
 const files = [
@@ -17,79 +22,87 @@ const files = [
 /** The minimum number of mutants that must be caught. */
 const pinned = 30
 const seedsPerRange = 100_000
+/** The program is drawn again after this many runs, so that mutants of the same text take turns. */
+const runsPerProgram = 100
 
 /**
- * Measures how many known faults of the controller and of tickets the steered search finds from fresh seeds. It first explores the
- * shipped specs. For each mutant it then replays the runs that cover them, and continues the search. It knows nothing of the mutant.
+ * Measures how many known faults of the controller and of tickets the steered search finds from fresh seeds. The search runs on specs
+ * with all mutants at once, and knows only their coverage. A mutant counts as found, and is taken out, when a run violates a property
+ * with that mutant alone, and none with the shipped specs.
  *
- * MUSTER_SEED selects the range of seeds, and MUSTER_MUTANTS selects mutants by name. MUSTER_EXPLORE gives the CPU seconds for the
- * shipped specs, and MUSTER_CAP those for each mutant.
+ * MUSTER_CAP limits the CPU seconds for which a mutant is sought, and so those of the whole suite. MUSTER_SEED selects the range of
+ * seeds, and MUSTER_MUTANTS selects mutants by name.
  */
 export async function simulationMutants(): Promise<SuiteResult> {
-  const {
-    MUSTER_MUTANTS,
-    MUSTER_NIGHTLY,
-    MUSTER_VERBOSE,
-    MUSTER_SEED = 1,
-    MUSTER_EXPLORE = 600,
-    MUSTER_CAP = 90,
-  } = process.env
+  const { MUSTER_MUTANTS, MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 1, MUSTER_CAP = 3600 } = process.env
   const names = MUSTER_MUTANTS?.split(',')
   if (!names && !MUSTER_NIGHTLY) return skipped(suite, 'set MUSTER_NIGHTLY, or MUSTER_MUTANTS=NAME,…')
   compileBriefly()
   const mutants = (await simulatedMutants()).filter(one => names?.includes(one.name) ?? files.includes(one.file))
-  const firstSeed = 1 + seedsPerRange * Number(MUSTER_SEED)
-  const [shipped, steering] = [await shippedSpec(), createSteering(firstSeed)]
   const told: string[] = []
   const tell = (line: string): void => {
     told.push(line)
     if (MUSTER_VERBOSE) process.stderr.write(`${line}\n`)
   }
-  const began = cpuSeconds()
-  let [matched, looks] = [0, 0]
-  for (; cpuSeconds() < began + Number(MUSTER_EXPLORE); looks++) {
-    const lineage = steering.next()
-    const { violation } = await steering.run(lineage, trialOf(shipped, lineage))
-    if (violation) tell(`the shipped specs: ${lineageText(lineage)} violates ${violation.property}`)
-  }
-  tell(
-    `${looks} runs from seed ${firstSeed} reach ${steering.features()} features, as do ${steering.distilled().length} of them`,
-  )
-  for (const mutant of mutants) {
-    const { tried, found } = await hunt(await mutatedSpec(mutant), shipped, steering, Number(MUSTER_CAP))
-    tell(`${mutant.name}: ${found ?? 'not found'} after ${tried} runs`)
-    matched += Number(found !== undefined)
-    looks += tried
-  }
-  tell(`${matched} of ${mutants.length} found in ${Math.round(cpuSeconds() - began)} CPU seconds`)
+  const firstSeed = 1 + seedsPerRange * Number(MUSTER_SEED)
+  const { missed, runs } = await hunt(mutants, firstSeed, Number(MUSTER_CAP), tell)
+  const matched = mutants.length - missed.length
+  tell(`${matched} of ${mutants.length} found in ${runs} runs from seed ${firstSeed}`)
+  if (missed.length > 0) tell(`not found: ${missed.map(one => one.name).join(', ')}`)
   const least = names?.length ?? pinned
   const failures = matched < least ? [{ name: 'mutants', lines: [`${matched} are found, fewer than ${least}`] }] : []
-  return { suite, played: mutants.length, matched, pinned: least, looks, failures, leftOut: [], told }
+  return { suite, played: mutants.length, matched, pinned: least, looks: runs, failures, leftOut: [], told }
 }
 
 async function hunt(
-  spec: Spec,
-  shipped: Spec,
-  steering: Steering,
-  seconds: number,
-): Promise<{ readonly tried: number; readonly found?: string }> {
-  const end = cpuSeconds() + seconds
-  const known = steering.distilled()
-  let tried = 0
-  while (cpuSeconds() < end) {
-    const replayed = known[tried++]
-    const lineage = replayed ?? steering.next()
-    const trial = trialOf(spec, lineage)
-    const { violation } = await (replayed ? runSchedule(trial, trial.faults) : steering.run(lineage, trial))
-    // It counts only if the mutant is the cause.
-    if (violation && !(await runSchedule({ ...trial, spec: shipped }, trial.faults)).violation)
-      return { tried, found: `${lineageText(lineage)} violates ${violation.property}` }
+  mutants: readonly TMutant[],
+  firstSeed: number,
+  cap: number,
+  tell: (line: string) => void,
+): Promise<{ readonly missed: readonly TMutant[]; readonly runs: number }> {
+  const shipped = await shippedSpec()
+  const [compiler, steering, r] = [createCompiler(shipped), createSteering(firstSeed), random(firstSeed)]
+  const began = cpuSeconds()
+  let [missed, runs] = [mutants, 0]
+  let program: FaultyProgram | undefined
+  for (; missed.length > 0 && cpuSeconds() - began < cap; runs++) {
+    if (!program || runs % runsPerProgram === 0) program = await compiler.programOf(missed, r)
+    const lineage = steering.next()
+    const trial = drawTrial({ spec: program.spec, predict }, lineage.seed, lineage.variant)
+    const { violation } = await steering.run(lineage, trial)
+    if (!violation) continue
+    const own = await violationOf(trial, shipped)
+    const found = own ? undefined : await culpritOf(trial, violation, program, compiler)
+    const subject = found?.mutant.name ?? (own ? 'the shipped specs' : 'several mutants together')
+    const { property } = own ?? found?.violation ?? violation
+    tell(`${subject}: ${lineageText(lineage)} violates ${property}, after ${Math.round(cpuSeconds() - began)} s`)
+    if (!found) continue
+    missed = missed.filter(one => one !== found.mutant)
+    program = undefined
   }
-  return { tried }
+  return { missed, runs }
 }
 
-function trialOf(spec: Spec, { seed, variant }: Lineage): ReturnType<typeof drawTrial> {
-  return drawTrial({ spec, predict }, seed, variant)
+/** Replays a run with the mutants of each machine, and then with each of those. Mutants that name the property are tried first. */
+async function culpritOf(
+  trial: Scheduled,
+  { property }: Violation,
+  { groups }: FaultyProgram,
+  { specOf }: Compiler,
+): Promise<{ readonly mutant: TMutant; readonly violation: Violation } | undefined> {
+  const naming = (group: readonly TMutant[]): number => group.filter(one => one.caught.includes(property)).length
+  for (const group of groups.toSorted((a, b) => naming(b) - naming(a))) {
+    if (group.length > 1 && !(await violationOf(trial, await specOf(group)))) continue
+    for (const mutant of group.toSorted((a, b) => naming([b]) - naming([a]))) {
+      const violation = await violationOf(trial, await specOf([mutant]))
+      if (violation) return { mutant, violation }
+    }
+  }
+  return undefined
+}
+
+async function violationOf(trial: Scheduled, spec: Spec): Promise<Violation | undefined> {
+  return (await runSchedule({ ...trial, spec }, trial.faults)).violation
 }
 
 function lineageText({ seed, variant }: Lineage): string {

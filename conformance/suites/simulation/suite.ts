@@ -1,4 +1,4 @@
-import { predict } from '../../../src/cli/cluster/predict.ts'
+import { predict } from '../../../src/advise/cib/dry-run/predict.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import { counterexampleLines, tallyText } from '../../../src/report/cluster-simulation.ts'
 import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'

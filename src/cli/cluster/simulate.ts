@@ -1,3 +1,4 @@
+import { predict } from '../../advise/cib/dry-run/predict.ts'
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { shellWord } from '../../core/shell.ts'
 import { compileBriefly } from '../../policy/compile-briefly.ts'
@@ -10,7 +11,6 @@ import { type Campaign, drawTrial, simulateClusters } from '../../simulate/clust
 import { mutatedSpec, shippedSpec, simulatedMutants } from '../../simulate/cluster/spec.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
 import type { ClusterOptions } from './cluster.ts'
-import { predict } from './predict.ts'
 
 interface SimulateOptions extends Partial<ClusterOptions> {
   readonly runs?: number

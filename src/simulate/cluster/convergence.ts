@@ -6,7 +6,7 @@ import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { isQuorate } from './daemon-state.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
-import { faultOn, isRunning, type Machine, memberOf, type Process, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, memberOf, type Process, violate, type World } from './world.ts'
 
 /** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
 interface Convergence {
@@ -75,6 +75,14 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
       const process = machine.processes.get('booth')
       if (process && hasCluster(machine)) responsible.add(process)
     }
+    // `GrantsApart` checks only the grants in the CIBs, which end with their leases whatever the members believe.
+    const owners = booth?.manual ? [] : members().filter(({ status }) => status.state === 'Leader' && status.granted)
+    if (owners.length > 1)
+      violate(
+        world,
+        'oneOwner',
+        `${owners.map(one => one.machine.name).join(' and ')} each report that they own the ticket`,
+      )
   }
 
   return { hasConverged, sample }

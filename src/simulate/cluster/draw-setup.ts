@@ -17,16 +17,23 @@ import {
 
 type Dependents = NonNullable<Setup['booth']>['dependents']
 
-/** A floating member needs a lease that outlasts its move. */
-const boothConf = (floating: boolean, handler: boolean, manual: boolean): string => `site = 10.0.1.1
+interface TicketOptions {
+  readonly expire: number
+  /** With hardly any `acquire-after`, an error in the timing of leases is not hidden by that margin. */
+  readonly brief: boolean
+  readonly handler: boolean
+  readonly manual: boolean
+}
+
+const boothConf = ({ expire, brief, handler, manual }: TicketOptions): string => `site = 10.0.1.1
 site = 10.0.2.1
 arbitrator = 10.0.3.1
 ticket = shop
-  expire = ${floating ? 20 : 10}
+  expire = ${expire}
   renewal-freq = 5
   timeout = 1
   retries = 3
-  acquire-after = 20
+  acquire-after = ${brief ? '100ms' : 20}
 ${handler ? 'before-acquire-handler = simulated' : ''}
 ${manual ? 'mode = manual' : ''}
 `
@@ -62,7 +69,10 @@ export function drawSetup(r: Random): Setup {
     }
     return { ...drawSite(r, names, confs.conf, ticketing, remotes), ...confs }
   })
-  const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
+  const brief = !floating && !manual && has(0.35)
+  // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
+  const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
+  const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined
   const features = Object.entries({
     'ordinary day': ordinaryDay,
     floating,
@@ -71,6 +81,7 @@ export function drawSetup(r: Random): Setup {
     handler,
     unowned,
     manual,
+    'brief acquire-after': brief,
     replicated,
     satellites,
   }).flatMap(([name, on]) => (on ? [name] : []))

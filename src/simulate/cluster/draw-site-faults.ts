@@ -124,10 +124,18 @@ const rivalGrant: Sequence = (r, at, { primary, backup }) => {
   ]
 }
 
+/** One site is cut off for longer than a lease. The backup may be asked to take over meanwhile. */
+const isolation: Sequence = (r, at, { primary, backup }) => [
+  { at, kind: 'partition', on: r.pick([primary, primary, backup]), ms: r.between(45_000, 65_000) },
+  ...(r.chance(0.5)
+    ? [{ at: at + r.between(10_000, 45_000), kind: 'grant', on: member(backup), subject: 'shop', ms: 0 } as const]
+    : []),
+]
+
 /** Draws one sequence for two sites, of which the first has been granted the ticket. */
 export function drawSiteEpisode(r: Random, at: number, { sites }: Setup): Fault[] {
   const [primary = [], backup = []] = sites.map(namesIn)
-  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, rivalGrant, rivalGrant]
+  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, rivalGrant, rivalGrant, isolation]
   return r.pick([...handovers, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])(r, at, {
     primary,
     backup,

@@ -1,5 +1,6 @@
 import type { RoleChange } from '../../../gen/cluster/disruptions.ts'
 import { rec, setOf } from '../../core/value.ts'
+import type { Request } from '../../runtime/protocol/request.ts'
 import type { Json } from '../../trace/values.ts'
 import { isDoubted } from './conditions.ts'
 import type { Contact } from './contact.ts'
@@ -19,10 +20,16 @@ export interface Prediction {
   readonly resources: Readonly<Record<string, { readonly promoted?: readonly string[] }>>
 }
 
-/** Makes the dry run of a request, through `ask`. `now` is in seconds. The result is `undefined` if the request has no dry run, or the node refuses it. */
+/** The requests that have a dry run. `primitives` lists those that a cleanup covers. */
+export type CheckedRequest =
+  | { readonly do: 'resources-configure'; readonly cib: string }
+  | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
+  | { readonly do: 'resources-cleanup'; readonly primitives: readonly string[]; readonly node?: string }
+
+/** Makes the dry run of a request, through `ask`. `now` is in seconds. The result is `undefined` if the node refuses the change. */
 export type Predict = (
   ask: (request: object) => Promise<Json>,
-  request: object,
+  request: CheckedRequest,
   now: number,
 ) => Promise<Prediction | undefined>
 
@@ -62,7 +69,7 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
     )
   }
 
-  async function preview(machine: Machine, body: object): Promise<void> {
+  async function preview(machine: Machine, body: CheckedRequest): Promise<void> {
     const before = events
     const now = Math.floor((epoch + world.clock.now()) / 1000)
     const prediction = await predict?.(asked => request(world, machine, 'node', asked), body, now).catch(
@@ -79,11 +86,11 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
 
   async function send(machine: Machine, body: object): Promise<Json> {
     // With booth, tickets change while the cluster reacts.
-    const previewed = predict && !world.setup.booth && isQuiet()
+    const previewed = predict && !world.setup.booth && isQuiet() && checkedRequest(site, body)
     tell({ kind: 'Interfered' })
     unanswered++
     try {
-      if (previewed) await preview(machine, body)
+      if (previewed) await preview(machine, previewed)
       return await request(world, machine, 'node', body)
     } catch (error) {
       tell({ kind: 'Interfered' })
@@ -112,6 +119,16 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
     },
   })
   return { send, sample, compared: () => compared }
+}
+
+/** A cleanup covers the whole group or clone. The variants of `crm_resource`, which set `refresh`, have no dry run. */
+function checkedRequest({ primitives }: Site, body: object): CheckedRequest | undefined {
+  const request = body as Request
+  if (request.do === 'resources-configure' || request.do === 'resources-standby') return request
+  if (request.do !== 'resources-cleanup' || request.refresh !== undefined) return undefined
+  const top = primitives.get(request.resource ?? '')?.top
+  const covered = [...primitives].flatMap(([name, one]) => (one.top === (top ?? one.top) ? [name] : []))
+  return { do: request.do, primitives: covered, ...(request.node !== undefined && { node: request.node }) }
 }
 
 /** The actions that the lines of a dry run stand for. The restart of a promoted instance includes its demotion and promotion. */

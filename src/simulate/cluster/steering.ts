@@ -16,8 +16,6 @@ export interface Steering {
   readonly next: () => Lineage
   /** Runs a trial, and keeps its lineage if it violates nothing and reaches a new feature. */
   readonly run: (lineage: Lineage, trial: Scheduled) => Promise<Run>
-  /** Few kept runs that together reach all features, in descending order of their rare features per step. */
-  readonly distilled: () => Lineage[]
   readonly features: () => number
 }
 
@@ -44,14 +42,15 @@ export function createSteering(firstSeed: number): Steering {
   const covered = new WeakMap<Spec, Spec>()
   let seed = firstSeed
 
-  function worth({ features, steps }: Kept, except?: ReadonlySet<Feature>): number {
+  /** The rarity of a run's features, per step. */
+  function worth({ features, steps }: Kept): number {
     let rarity = 0
-    for (const one of features) if (!except?.has(one)) rarity += (counts.get(one) as number) ** -2
+    for (const one of features) rarity += (counts.get(one) as number) ** -2
     return rarity / (steps + overhead)
   }
 
   function next(): Lineage {
-    if (kept.length < tournament || r.chance(freshShare)) return { seed: seed++, variant: [] }
+    if (kept.length === 0 || r.chance(freshShare)) return { seed: seed++, variant: [] }
     const drawn = Array.from({ length: tournament }, () => r.pick(kept))
     const scores = drawn.map(one => worth(one) / (1 + one.tried))
     const parent = drawn[scores.indexOf(Math.max(...scores))] as Kept
@@ -74,24 +73,5 @@ export function createSteering(firstSeed: number): Steering {
     return result
   }
 
-  /** Greedy set cover. A run's worth only falls as others are chosen, so it is computed again only when the run is at the front. */
-  function distilled(): Lineage[] {
-    const done = new Set<Feature>()
-    const queue = kept.map(one => ({ one, value: worth(one) })).sort((a, b) => a.value - b.value)
-    const chosen: Lineage[] = []
-    for (let front = queue.pop(); front; front = queue.pop()) {
-      const { one } = front
-      const value = worth(one, done)
-      if (value === 0) continue
-      if (value < (queue.at(-1)?.value ?? 0)) {
-        queue.splice(queue.findLastIndex(other => other.value < value) + 1, 0, { one, value })
-        continue
-      }
-      chosen.push({ seed: one.seed, variant: one.variant })
-      for (const feature of one.features) done.add(feature)
-    }
-    return chosen
-  }
-
-  return { next, run, distilled, features: () => counts.size }
+  return { next, run, features: () => counts.size }
 }

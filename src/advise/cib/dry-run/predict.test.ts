@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-conf.ts'
+import type { Predict } from '../../../simulate/cluster/dry-runs.ts'
+import { type Run, runSchedule } from '../../../simulate/cluster/run.ts'
+import type { Fault } from '../../../simulate/cluster/schedule.ts'
+import { drawTrial } from '../../../simulate/cluster/simulate.ts'
+import { shippedSpec } from '../../../simulate/cluster/spec.ts'
+import { predict } from './predict.ts'
+
+const spec = await shippedSpec()
+
+const nodes = [1, 2, 3].map(n => `node {\nname: a${n}\nnodeid: ${n}\nring0_addr: 10.0.0.${n}\n}\n`).join('')
+const text = `totem {\nversion: 2\ntransport: udpu\nseqno_unchanged_const: 3\n}\nnodelist {\n${nodes}}\n`
+const conf = readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
+const pair = (name: string, value: string, id = name): string => `<nvpair id="${id}" name="${name}" value="${value}"/>`
+const node = (n: number): string =>
+  `<node id="${n}" uname="a${n}"><instance_attributes id="n${n}">${pair('master-db', `${10 - n}`, `s${n}`)}</instance_attributes></node>`
+const cib = `<cib><configuration>
+  <nodes>${[1, 2, 3].map(node).join('')}</nodes>
+  <resources>
+    <primitive id="power" class="stonith" type="fence_test"/>
+    <primitive id="guest" class="ocf" provider="test" type="Service">
+      <meta_attributes id="g">${pair('allow-migrate', 'true')}</meta_attributes>
+    </primitive>
+    <clone id="db-clone"><meta_attributes id="c">${pair('promotable', 'true')}</meta_attributes>
+      <primitive id="db" class="ocf" provider="test" type="Service"><operations>
+        <op id="p" name="monitor" interval="10" role="Promoted"/><op id="u" name="monitor" interval="11" role="Unpromoted"/>
+      </operations></primitive>
+    </clone>
+  </resources>
+  <constraints><rsc_location id="l" rsc="guest" node="a2" score="10"/></constraints>
+</configuration></cib>`
+const setup = { sites: [{ conf, cib, switches: new Map() }], summary: 'three nodes' }
+
+async function play(faults: Fault[], predictor: Predict = predict): Promise<Run & { readonly log: string }> {
+  const lines: string[] = []
+  const run = await runSchedule(drawTrial({ spec, setup, predict: predictor }, 1), faults, line => lines.push(line))
+  return { ...run, log: lines.join('\n') }
+}
+
+const edit = (at: number, action: string, subject: string): Fault => ({
+  at,
+  kind: 'replace',
+  action,
+  subject,
+  on: ['a1'],
+  ms: 0,
+})
+const maintenance: Fault = { at: 10_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 10_000 }
+
+test('a dry run that omits an action, or invents one, is a violation', async () => {
+  const silent: Predict = async () => ({ changes: [], resources: {} })
+  const eager: Predict = async () => ({ changes: [{ what: 'Stop', resource: 'db', nodes: ['a1'] }], resources: {} })
+  expect((await play([edit(10_000, 'disable', 'guest')], silent)).violation?.property).toBe('onlyAsPredicted')
+  expect((await play([edit(10_000, 'undo', 'guest')], eager)).violation?.property).toBe('allAsPredicted')
+})
+
+test('a dry run names the stop of a resource that was deleted during maintenance', async () => {
+  const { violation, dryRuns, log } = await play([maintenance, edit(14_000, 'delete', 'guest')])
+  expect([violation, dryRuns]).toEqual([undefined, 3])
+  expect(log).toMatch(/end of maintenance.*predicts: Stop guest on a2/s)
+})
+
+test('a dry run promises no live migration for a resource whose parameters have changed', async () => {
+  const standby: Fault = { at: 16_000, kind: 'standby', on: ['a2'], ms: 20_000 }
+  const { violation, log } = await play([maintenance, edit(13_000, 'reconfigure', 'guest'), standby])
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/end of maintenance.*predicts: [^\n]*Move guest/s)
+})
+
+test('a promoted instance whose agent changes is promoted again before it is monitored', async () => {
+  const { violation, log } = await play([edit(10_000, 'change-agent', 'db')])
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/change-agent.*a1: \[db is no longer active\].*a1: \[db is promoted\]/s)
+  expect(log).not.toContain('failed')
+})
+
+test('a change of the agent takes effect although a node returns during the restart', async () => {
+  const away: Fault = { at: 8000, kind: 'standby', on: ['a3'], ms: 12_000 }
+  const slow: Fault = { at: 15_000, kind: 'agent-slow', action: 'demote', on: ['a1'], ms: 6000 }
+  const { violation, log } = await play([away, slow, edit(19_000, 'change-agent', 'db')])
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/change-agent.*a1: \[db is no longer active\]/s)
+})
