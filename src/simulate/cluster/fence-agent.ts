@@ -1,7 +1,7 @@
 import type { Program } from '../../runtime/resources/agents/program.ts'
 import type { Behaviour, Steps } from './resource-agent.ts'
 import { bothSupplies, type PowerSwitch } from './setup.ts'
-import { faultOn, type Machine, type Site, setPower, type World } from './world.ts'
+import { faultOn, type Machine, report, type Site, setPower, type World } from './world.ts'
 
 const [ok, failed, isOff] = [{ code: 0 }, { code: 1 }, { code: 2 }]
 /** The delay after which the operator powers on a machine that fencing has left off. */
@@ -22,7 +22,11 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
   function* steps(): Steps {
     if (action === 'metadata') return { ...ok, output: metadata(!file.endsWith('_status')) }
     yield r.between(10, 100)
-    if (device?.notFrom === machine.name || faultOn(world, machine, 'fencing-fails')) return failed
+    if (device?.notFrom === machine.name || faultOn(world, machine, 'fencing-fails')) {
+      // A dry run assumes that the start of a device succeeds.
+      report(world, machine, { kind: 'Interfered' })
+      return failed
+    }
     if (action === 'monitor' || action === 'validate-all') return ok
     if (action === 'list') {
       const plugs = device ? [...device.plugs.keys()] : all.map(one => one.name)
