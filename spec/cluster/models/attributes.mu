@@ -108,6 +108,7 @@ model ScoreDuringReform of AttributeRules {
   nodes members { AttributeCalls { atStart: true } }
   world {
     operator LoseToken(node in { 1 }) at room <= 1
+    operator SetPing(private in { true }) at { 1 } <= 1
     timers early <= 1
   }
   begins idle: forall n in members: n.Controller.members == { 1, 2 }
@@ -119,7 +120,7 @@ model ScoreDuringReform of AttributeRules {
           m in keys(n.Controller.attributes)
             or no r in nodeHistoryOf(n.replica.cluster.cib.nodes[h]).histories: runs(r.entries)
   sometimes whileReforming: exists n in members: n.Attributes.phase == Suspended and n.updates != {}
-  expect holds, distinct 32_907
+  expect holds, distinct 229_954
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
