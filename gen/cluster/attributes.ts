@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '5fa36735d58fc9128e5fa07666fd4b5599c7dcb9b5db2c15aa6ec72409165525',
+  hash: '9e822bef22d19e1d97048856e9197fe356a9b3ad401e17d3ab5ff04f46f2e883',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

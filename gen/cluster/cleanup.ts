@@ -1,15 +1,14 @@
 // Written by `npm run gen` from spec/cluster/cleanup.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, has, indices, meets, union } from '../../src/core/ops.ts'
+import { alter, emptySet, has, indices, meets, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import {
+  type Instance,
   type Job,
   type Own,
-  hasConfiguredAgent,
-  isObsolete,
   jobFor,
   mayRun,
   nodeHistoryOf,
@@ -35,7 +34,7 @@ const { itemAt, min, replaceAt } = partialOps(file)
 /**
  * A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
  * that contains the resource. With `refresh`, resources are probed again even where they have not failed. `task` and `interval` select
- * the failures of one operation. (spec/cluster/cleanup.mu:17)
+ * the failures of one operation. (spec/cluster/cleanup.mu:16)
  */
 export type CleanupRequest = Rec & {
   readonly resource: string | null
@@ -44,6 +43,14 @@ export type CleanupRequest = Rec & {
   readonly refresh: boolean
   readonly task: string | null
   readonly interval: number | null
+}
+
+/** spec/cluster/cleanup.mu:50 */
+export type Agent = Rec & {
+  readonly resource: string
+  readonly class: string
+  readonly provider: string
+  readonly type: string
 }
 
 export const CleanupRequestShape: RecordShape = {
@@ -60,35 +67,50 @@ export const CleanupRequestShape: RecordShape = {
   ],
 }
 
+export const AgentShape: RecordShape = {
+  kind: 'record',
+  name: 'Agent',
+  tag: false,
+  fields: [
+    { name: 'resource', shape: { kind: 'text' } },
+    { name: 'class', shape: { kind: 'text' } },
+    { name: 'provider', shape: { kind: 'text' } },
+    { name: 'type', shape: { kind: 'text' } },
+  ],
+}
+
+const Agent$ = maker<Agent>('resource', 'class', 'provider', 'type')
+const Instance$ = maker<Instance>('name', 'number')
+
 /**
  * The resources that a cleanup covers, or `None` for all. The named one need not be configured any more.
- * (spec/cluster/cleanup.mu:27)
+ * (spec/cluster/cleanup.mu:26)
  */
 export function resourcesOf(cleanup: CleanupRequest, cib: Cib): SortedSet<string> | null {
   const name2 = cleanup.resource ?? ''
   const named = setOf<number>(
-    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '29:57').name === name2),
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '28:57').name === name2),
   )
-  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '30:50')))
+  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '29:50')))
   const below = setOf<string>(
     indices(cib.resources).items.filter(e3 => meets(lineage(cib, e3), roots)).map(
-      e3 => itemAt(cib.resources, e3, '31:17').name
+      e3 => itemAt(cib.resources, e3, '30:17').name
     ),
   )
   return cleanup.resource === null ? null : union(below, setOf<string>([name2]))
 }
 
-/** spec/cluster/cleanup.mu:35 */
+/** spec/cluster/cleanup.mu:34 */
 export function selects(cleanup: CleanupRequest, task: string, interval: number): boolean {
   return (cleanup.task ?? task) === task && (cleanup.interval ?? interval) === interval
 }
 
-/** spec/cluster/cleanup.mu:37 */
+/** spec/cluster/cleanup.mu:36 */
 export function covers(names: SortedSet<string> | null, name2: string): boolean {
   return has(names ?? setOf<string>([name2]), name2)
 }
 
-/** spec/cluster/cleanup.mu:39 */
+/** spec/cluster/cleanup.mu:38 */
 export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet<string> | null): Own {
   return alter(own, {
     failures: new List<Failures>(
@@ -106,31 +128,61 @@ export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet
 }
 
 /**
- * The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
- * resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
+ * The marked histories of a node whose resource is configured, with the same agent.
  * (spec/cluster/cleanup.mu:53)
  */
+export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
+  const marked = new List<History>(own.histories.items.filter(h => h.cleanedUp))
+  if (size(marked) === 0) {
+    return emptySet<Instance>()
+  }
+  const agents = setOf<Agent>(
+    cib.resources.items.map(r => Agent$({ resource: r.name, class: r.class, provider: r.provider, type: r.type })),
+  )
+  return setOf<Instance>(
+    marked.items.filter(
+      h2 => has(agents, Agent$({ resource: h2.name, class: h2.class, provider: h2.provider, type: h2.type }))
+    ).map(h2 => instanceOf(h2)),
+  )
+}
+
+/** spec/cluster/cleanup.mu:63 */
+export function instanceOf(h: History): Instance {
+  return Instance$({ name: h.name, number: h.number })
+}
+
+/**
+ * The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
+ * resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
+ * (spec/cluster/cleanup.mu:67)
+ */
 export function ownProbesDue(own: Own, cib: Cib, pinned: SortedSet<string>): List<Job> {
+  const configured = markedAndConfigured(own, cib)
   return new List<Job>(
     own.histories.items.filter(
-      h => h.cleanedUp && (isObsolete(h, cib) || has(pinned, h.name) && mayRun(h.outcomes))
+      h => h.cleanedUp &&
+        mayRun(h.outcomes) &&
+        (h.changedSinceStart !== null || !has(configured, instanceOf(h)) || has(pinned, h.name))
     ).map(h => jobFor(h, 'monitor', defaultOperationTimeout)),
   )
 }
 
-/** The CIB without the marked histories of online nodes. (spec/cluster/cleanup.mu:61) */
+/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:79) */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '63:29'))
-    if (own.histories.items.some(h => h.cleanedUp)) {
-      const kept = new List<History>(own.histories.items.filter(h2 => !(h2.cleanedUp && hasConfiguredAgent(h2, cib2))))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '81:29'))
+    const hidden = markedAndConfigured(own, cib2)
+    if (size(hidden) !== 0) {
       cib2 = alter(cib2, {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '66:39'), alter(own, { histories: kept })),
-          '66:7',
+          withNodeHistory(
+            itemAt(cib2.nodes, n, '85:9'),
+            alter(own, { histories: new List<History>(own.histories.items.filter(h => !has(hidden, instanceOf(h)))) }),
+          ),
+          '84:7',
         ),
       })
     }

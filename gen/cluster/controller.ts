@@ -2974,7 +2974,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '385ba8192611dbfd7d3acaf56a23dc810e1837cf8b00a97a21c07cdab4542920',
+  hash: '5f93d5068cddb4e884e5eba213202d88dc2768c2614a4bd7697374dade0f95d3',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

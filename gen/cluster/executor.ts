@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '3535d2c9516754e33c82ebfbce4ea88d6e6deb56ceafe63a959ed48801036152',
+  hash: 'd24e7d6b03b0c0d5068846c545bf3358aac8defaa68162dfa88a26772332f304',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'ab406410800f054b0e3a474fee2cea133b787a0ef5c7611368a54057b913e654',
+  hash: '89a9d71c03eae2926ee77a860cea6b0005901e6cb18cdd868ca15e43244d637d',
   config: settings.fields,
   phases: [],
   state: rules.state,

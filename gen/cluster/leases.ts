@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '4c44c9e702cbe3cc227af283b389d83b2d143c51b66b652934ba0c3b9f1858f8',
+  hash: 'd0c4a20760d3f115411e7e1d8626490aae46091baf16c58ba8235cb86c0768d9',
   config: settings.fields,
   phases: [],
   state: rules.state,

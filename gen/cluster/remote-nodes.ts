@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '66e0c297f357df393c23329cc881d8a9d21e04763379ca3aeaf1de461759a341',
+  hash: '558a8a5dd7f09c83c34979987a91a11eef4b3189662242af83974df06ed3f223',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '5c390c453092dbd7354d70a947b28db5c5390b380c8f450ae3b51b30b82413ba',
+  hash: '05a20000b04ef26f51923234e8d7dc930e394dd1eb498ea15967305bca2f93ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

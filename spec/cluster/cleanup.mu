@@ -4,9 +4,8 @@
 /// replaces it, so the cluster never forgets where a resource runs. The scheduler does not see it, and therefore schedules that probe.
 /// `CleanupInFlight` (cluster/models/configuration-changes) and `CleanupOfClone` (cluster/models/ordinary-day) check this.
 
-use policy/cib: Cib
-use cluster/outcomes: Job, NodeHistory, hasConfiguredAgent, isObsolete, jobFor, mayRun, nodeHistoryOf, showsFailure,
-  withoutFailures
+use policy/cib: Cib, History
+use cluster/outcomes: Job, NodeHistory, Instance, jobFor, mayRun, nodeHistoryOf, showsFailure, withoutFailures
 use cluster/peers: withNodeHistory
 use cluster/recovery: lineage
 use cluster/steps: defaultOperationTimeout
@@ -48,22 +47,44 @@ fn afterCleanup(own: NodeHistory, cleanup: CleanupRequest, names: set<text>?): N
     ]
   }
 
+type Agent = { resource: text, class: text, provider: text, type: text }
+
+/// The marked histories of a node whose resource is configured, with the same agent.
+fn markedAndConfigured(own: NodeHistory, cib: Cib): set<Instance> {
+  let marked = [h for h in own.histories where h.cleanedUp]
+  if marked == [] { return {} }
+  let agents = { Agent(resource: r.name, class: r.class, provider: r.provider, type: r.type) for r in cib.resources }
+  return {
+    instanceOf(h)
+    for h in marked
+    where Agent(resource: h.name, class: h.class, provider: h.provider, type: h.type) in agents
+  }
+}
+fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
+
 /// The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
 /// resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
-fn ownProbesDue(own: NodeHistory, cib: Cib, pinned: set<text>): list<Job> =
-  [
+fn ownProbesDue(own: NodeHistory, cib: Cib, pinned: set<text>): list<Job> {
+  let configured = markedAndConfigured(own, cib)
+  return [
     jobFor(h, "monitor", defaultOperationTimeout)
     for h in own.histories
-    where h.cleanedUp and (isObsolete(h, cib) or h.name in pinned and mayRun(h.entries))
+    where h.cleanedUp
+      and mayRun(h.entries)
+      and (h.changedSinceStart != None or instanceOf(h) not in configured or h.name in pinned)
   ]
+}
 
-/// The CIB without the marked histories of online nodes.
+/// The CIB without the marked histories that the scheduler has to probe.
 fn withoutCleanedUp(inout cib: Cib) {
   for n in indices(cib.nodes) {
     let own = nodeHistoryOf(cib.nodes[n])
-    if exists h in own.histories: h.cleanedUp {
-      let kept = [h for h in own.histories where not (h.cleanedUp and hasConfiguredAgent(h, cib))]
-      cib.nodes[n] := withNodeHistory(cib.nodes[n], own with { histories: kept })
+    let hidden = markedAndConfigured(own, cib)
+    if hidden != {} {
+      cib.nodes[n] := withNodeHistory(
+        cib.nodes[n],
+        own with { histories: [h for h in own.histories where instanceOf(h) not in hidden] }
+      )
     }
   }
 }

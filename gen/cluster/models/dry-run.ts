@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'eb65d241fa12589fef31d1a245f2966e119da9585f78f7434d493bffdf15f191',
+  hash: 'f61e092885bfc69ba6abe94ec3dea1254be1b7dde3500366167ec0d3f4f47664',
   config: settings.fields,
   phases: [],
   state: rules.state,

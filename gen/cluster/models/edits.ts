@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'a9394d6daa1c12ef87ca6e8a61cf69bbef695647206c95025ef5e622bd8ca145',
+  hash: 'c4b9ea463332fb2e5dc2ff3c187a1f30cc38e9a76981e4ab129a841c73283221',
   config: settings.fields,
   phases: [],
   state: rules.state,

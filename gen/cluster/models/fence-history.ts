@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5bf30f0e4670850498f2bcd9c50218a00dc74aeba9df7dbf629c786b21c8117e',
+  hash: 'a1ae7230aa962215c9450199ba0728274fb069d90dee9be4a928f1b0795e210b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '1364e522c4a33f0eb00d3d551332437396d210a4db23e7902bd1ecaf920fc425',
+  hash: '8abf9ed2fb483563d0511ad6bab38478a772c939553e8fd1ff0a509052ed6287',
   config: settings.fields,
   phases: [],
   state: rules.state,

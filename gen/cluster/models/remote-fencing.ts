@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '61ba5baec3a8244186c08931e79742097f8488d3a6cde3a09caad21deaa73220',
+  hash: 'eb90ba1f7cd31392749ec989a5de026c92a5e51125c0d3117b64c5a0fec5fc86',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'a4098958ceb381917f5bb3a65e5b4ac442a3bae44b67558ef8f6d116a6a121b5',
+  hash: '6a2327927e09e69c77e4373f6f2720b8c4320b4d56d1b7b3b6fb3c95c094a138',
   config: settings.fields,
   phases: [],
   state: rules.state,

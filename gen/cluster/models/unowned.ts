@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '79300f6694d36fd5f2707504f9f7d53910a7b3b6217cc8027d89b10aa7ab9da0',
+  hash: '6cb77a777ca8e6cca02eb7ba6f214aed11cdad97f6487cc25b14bc71db99600e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '9c0c4e79f0b471cd95d0f8d6a807630b9f757f36c3d8a611d3a75bb49d640b9b',
+  hash: '1e1e2133e0ddcaab26ea229c604029b06657c3883f0a76c18dcb1832b58ce84a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'b45397c69bcbaa0d41b4adbab3abaaa25a590c13e0f6e58bd1f3dddb6702dc31',
+  hash: '1afe708cf4e1778e04d0ecb86dc53f2db50f0d6700e2101c06c6da8ad84f6462',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,9 +151,14 @@ export function createRequests(
     operation,
     interval,
   }: CleanupRequest): Result | Promise<Result> {
-    const scope = { resource: resource ?? null, alone, refresh: refresh ?? resource !== undefined }
+    const options = {
+      alone,
+      refresh: refresh ?? resource !== undefined,
+      task: operation ?? null,
+      interval: interval ?? null,
+    }
     const submit = (id: NodeId | null) =>
-      order('CleanUp', { cleanup: rec({ ...scope, node: id, task: operation ?? null, interval: interval ?? null }) })
+      order('CleanUp', { cleanup: rec({ resource: resource ?? null, node: id, ...options }) })
     return withResource(resource, () => (on === undefined ? submit(null) : withNode(on, submit)))
   }
 
