@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '49e90a0a8ccd608013ff593934d2bb5fc4448d4ebef952ef1d7f36fb1e7c029b',
+  hash: '9e822bef22d19e1d97048856e9197fe356a9b3ad401e17d3ab5ff04f46f2e883',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '956b77ec7d7ce9907efde8a9a450447869de5c998de2b6c724fc64eb3084c4fb',
+  hash: 'd24e7d6b03b0c0d5068846c545bf3358aac8defaa68162dfa88a26772332f304',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'c756d5eb41b61f8ab389f851fe35c306f9301e1b61aff631fe320839124ea57f',
+  hash: '89a9d71c03eae2926ee77a860cea6b0005901e6cb18cdd868ca15e43244d637d',
   config: settings.fields,
   phases: [],
   state: rules.state,

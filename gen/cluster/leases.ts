@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'be1bdf7cdd2b3ed3d394b4f19598e279182653423f6727786a51bbc911e33f84',
+  hash: 'd0c4a20760d3f115411e7e1d8626490aae46091baf16c58ba8235cb86c0768d9',
   config: settings.fields,
   phases: [],
   state: rules.state,

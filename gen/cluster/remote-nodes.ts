@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '057ba5b2a7ff602097c89c6d579e6bcf2931a96c1fdbfb4d7369f5a6cee4ba9a',
+  hash: '558a8a5dd7f09c83c34979987a91a11eef4b3189662242af83974df06ed3f223',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '96027b28019d82a34d866af73c19a43cc10ae6d7a1b9ad169aff72d12abb8818',
+  hash: '05a20000b04ef26f51923234e8d7dc930e394dd1eb498ea15967305bca2f93ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '5bcfbcf8118675252c4ecbe7c006f2425bfdab1e9f4267735c59e83070e40ca8',
+  hash: 'f61e092885bfc69ba6abe94ec3dea1254be1b7dde3500366167ec0d3f4f47664',
   config: settings.fields,
   phases: [],
   state: rules.state,

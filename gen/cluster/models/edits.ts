@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'd3e94ca8a8a5f245d27dc5a9298db88ce52b6d278b49bbcd19ad3531f9fef4c2',
+  hash: 'c4b9ea463332fb2e5dc2ff3c187a1f30cc38e9a76981e4ab129a841c73283221',
   config: settings.fields,
   phases: [],
   state: rules.state,

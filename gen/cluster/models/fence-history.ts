@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd8ab1b75a4e4c7bb2efa24e71f50e21f073e69cf06b4c48c9ba463c58856a984',
+  hash: 'a1ae7230aa962215c9450199ba0728274fb069d90dee9be4a928f1b0795e210b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '39fbd78aedd98f8a491b268e64206966284311c22b68804972244427f902105f',
+  hash: '8abf9ed2fb483563d0511ad6bab38478a772c939553e8fd1ff0a509052ed6287',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'c428a91c81966e5384d2599c132fc82c3d65313251703b31cf95edb6ed95c8e2',
+  hash: 'eb90ba1f7cd31392749ec989a5de026c92a5e51125c0d3117b64c5a0fec5fc86',
   config: settings.fields,
   phases: [],
   state: rules.state,

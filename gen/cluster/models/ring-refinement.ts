@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '42b36bd23d6bfdf050667faed0caa3c959d575791b76ce93722d2da1915020f2',
+  hash: '6a2327927e09e69c77e4373f6f2720b8c4320b4d56d1b7b3b6fb3c95c094a138',
   config: settings.fields,
   phases: [],
   state: rules.state,

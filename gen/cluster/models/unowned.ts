@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '67be7ac6ae08735c6c20c4669d527b13088ba2f6a813230039fe033a906925da',
+  hash: '6cb77a777ca8e6cca02eb7ba6f214aed11cdad97f6487cc25b14bc71db99600e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '2079ddceb99f0aab6986f70a8a6976c5c18aa8902a4b5d555af466ea8b06f362',
+  hash: '1e1e2133e0ddcaab26ea229c604029b06657c3883f0a76c18dcb1832b58ce84a',
   config: settings.fields,
   phases: [],
   state: rules.state,

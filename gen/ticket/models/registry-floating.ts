@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'e701dbc8391a7ea9ada01c1d5823254cf4f6deaf44a1697629f430418a776222',
+  hash: '1afe708cf4e1778e04d0ecb86dc53f2db50f0d6700e2101c06c6da8ad84f6462',
   config: settings.fields,
   phases: [],
   state: rules.state,
