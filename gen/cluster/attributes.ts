@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '9e822bef22d19e1d97048856e9197fe356a9b3ad401e17d3ab5ff04f46f2e883',
+  hash: 'ef99eb603b47e0468a9f9712bf86e062acdd66ecbb667ea0ef0ecbdd0290e648',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

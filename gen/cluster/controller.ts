@@ -186,6 +186,7 @@ import {
   isMonitorEntry,
   isProbe,
   jobFor,
+  mayRun,
   mustRecord,
   nodeHistoryOf,
   outcomesOf,
@@ -743,13 +744,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:182 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(153, probes)
+  state.inherited = x.wrote(154, probes)
 }
 
 /** spec/cluster/controller.mu:183 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(154, alter(state.replica, { cluster }))
+  state.replica = x.wrote(155, alter(state.replica, { cluster }))
 }
 
 /**
@@ -759,15 +760,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(155, emptySet<NodeId>())
+  state.members = x.wrote(156, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(156, installed)
-  state.members = x.wrote(157, all)
+  state.ring = x.wrote(157, installed)
+  state.members = x.wrote(158, all)
 }
 
 /**
@@ -778,11 +779,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    158,
+    159,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(159, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(160, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -795,9 +796,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(160, now !== state.quorate)) return x.refuse(160) // the value is unchanged
-  state.quorate = x.wrote(161, now)
-  if (x.asked(162, has(keysOf(state.reports), self))) {
+  if (!x.asked(161, now !== state.quorate)) return x.refuse(161) // the value is unchanged
+  state.quorate = x.wrote(162, now)
+  if (x.asked(163, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -807,9 +808,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    163,
+    164,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(163)
+  )) return x.refuse(164)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -822,12 +823,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(164, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(165, put(state.reports, from2, report))
-        if (x.asked(166, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(165, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(166, put(state.reports, from2, report))
+        if (x.asked(167, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(167, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(168, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -835,16 +836,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(168, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(169, union(state.doubts, resources))
+      if (x.asked(169, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(170, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(170, has(keysOf(state.reports), from2))) {
+      if (x.asked(171, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          171,
+          172,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '196:53'), { quorate: now })),
         )
         break matched
@@ -852,9 +853,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(172, has(keysOf(state.reports), from2))) {
+      if (x.asked(173, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          173,
+          174,
           put(
             state.reports,
             from2,
@@ -868,9 +869,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(174, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(175, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          175,
+          176,
           put(
             state.reports,
             from2,
@@ -887,23 +888,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(176, from2 === self)) {
-          state.fenced = x.wrote(177, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(177, from2 === self)) {
+          state.fenced = x.wrote(178, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(178, same(theirs3, state.ring))) {
+      if (x.asked(179, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(179, same(theirs4, state.ring))) {
-        if (x.asked(180, fencer === self)) {
+      if (x.asked(180, same(theirs4, state.ring))) {
+        if (x.asked(181, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -911,7 +912,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(181, has(keysOf(state.reports), from2))) {
+      if (x.asked(182, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -942,14 +943,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(182, done2)) {
+      if (x.asked(183, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(183, done3)) {
+      if (x.asked(184, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -961,9 +962,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(184, has(keysOf(state.reports), from2))) {
+      if (x.asked(185, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          185,
+          186,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '224:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -972,15 +973,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(186, same(theirs, state.ring))) {
+      if (x.asked(187, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(187, same(theirs2, state.ring))) {
-        if (x.asked(188, fencer === self)) {
+      if (x.asked(188, same(theirs2, state.ring))) {
+        if (x.asked(189, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -988,7 +989,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(189, has(keysOf(state.reports), from2))) {
+      if (x.asked(190, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -996,19 +997,19 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       state.replica = x.wrote(
-        190,
+        191,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(191, size(state.index.flying) === 0)) {
+      if (x.asked(192, size(state.index.flying) === 0)) {
         abortTransition(x, 'time has advanced, so failures may have expired')
       }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(192, false)
-      state.fresh = x.wrote(193, false)
+      state.waits = x.wrote(193, false)
+      state.fresh = x.wrote(194, false)
       break matched
     }
     {
@@ -1026,8 +1027,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(194, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(194)
-  state.own = x.wrote(195, afterResult(x, state.own, job, ending))
+  if (!x.asked(195, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(195)
+  state.own = x.wrote(196, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1037,32 +1038,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(196, done2 && action !== 'on')) {
-    state.fenced = x.wrote(197, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(197, done2 && action !== 'on')) {
+    state.fenced = x.wrote(198, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(198, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(199, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(199, has(state.rebooting, node) && has(state.members, node))) return x.refuse(199)
+  if (!x.asked(200, has(state.rebooting, node) && has(state.members, node))) return x.refuse(200)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(200, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(201, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(201, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(202, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1072,7 +1073,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(202)
+  if (!x.asked(203, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(203)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1096,7 +1097,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(203, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(204, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1107,14 +1108,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(204, !has(online(x), node2))) {
+      if (x.asked(205, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(205, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(206, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1134,7 +1135,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(206, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(207, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1142,16 +1143,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:74 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(207, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(208, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    208,
+    209,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(209, state.phase === 'Acting')) {
+  if (x.asked(210, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1159,10 +1160,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:80 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
-  state.attributes = x.wrote(211, written)
+  if (!x.asked(211, !same(written, state.attributes))) return x.refuse(211) // nothing has changed
+  state.attributes = x.wrote(212, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(212, state.phase === 'Acting')) {
+  if (x.asked(213, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1172,14 +1173,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(213, state.phase === 'Acting')) return x.refuse(213)
+  if (!x.asked(214, state.phase === 'Acting')) return x.refuse(214)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:92:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        214,
+        215,
         put(
           state.reports,
           n,
@@ -1212,7 +1213,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    215,
+    216,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1233,9 +1234,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(216, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(217, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(217, true)
+  state.held = x.wrote(218, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1246,10 +1247,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(218, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(218)
+  if (!x.asked(219, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(219)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    219,
+    220,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1265,7 +1266,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      220,
+      221,
       hostOf(
         valueAt(
           state.steps,
@@ -1278,7 +1279,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(221, true)
+  state.held = x.wrote(222, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1289,11 +1290,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    222,
+    223,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    223,
+    224,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1317,19 +1318,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(224, state.held || !same(without2, state.unheard))) return x.refuse(224)
-  if (x.asked(225, !same(without2, state.unheard))) {
+  if (!x.asked(225, state.held || !same(without2, state.unheard))) return x.refuse(225)
+  if (x.asked(226, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(226, false)
-  state.unheard = x.wrote(227, without2)
+  state.held = x.wrote(227, false)
+  state.unheard = x.wrote(228, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(228, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(228) // the request is not a shutdown
+  if (!x.asked(229, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(229) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1342,7 +1343,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(229, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(230, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1355,7 +1356,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(230, id === shutdownBarrierId)) return x.refuse(230) // the answer is for the runtime
+  if (!x.asked(231, id === shutdownBarrierId)) return x.refuse(231) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -2329,17 +2330,20 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Forgets') {
       const { host: h4, name: name3 } = it2
+      const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
+      // the history shows the agent with which the resource has to be stopped
+      if (!x.asked(141, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(141, h4 === place(x))) {
-        state.own = x.wrote(142, withoutHistory(state.own, name3))
+      if (x.asked(142, h4 === place(x))) {
+        state.own = x.wrote(143, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(143, state.exposed)) {
-        if (x.asked(144, h5 === place(x))) {
+      if (x.asked(144, state.exposed)) {
+        if (x.asked(145, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2349,23 +2353,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        145,
+        146,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:288:52')),
-                'spec/cluster/controller/transition.mu:288:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:292:52')),
+                'spec/cluster/controller/transition.mu:292:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(146, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(147, true)
+      if (!x.asked(147, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(148, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2380,23 +2384,23 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:301)
+ * (spec/cluster/controller/transition.mu:305)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(148, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(149, true)
+  if (x.asked(149, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(150, true)
   }
   // no monitor is pending
-  if (!x.asked(150, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(151, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(151, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(152, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(152, true)
+          state.partial = x.wrote(153, true)
           break matched
         }
       }
@@ -2747,96 +2751,97 @@ const sites: readonly Site[] = [
   /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 74, text: 'partial := true', field: 'partial' },
   /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 275, column: 12, text: 'Some(h) == place()' },
   /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 12, text: 'Some(h) == place()' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 143 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 283, column: 29, text: 'exposed' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 43, text: 'Some(h) == place()' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 288, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 291, column: 9, text: 'released := true', field: 'released' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 42, text: 'partial := true', field: 'partial' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 151 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 307, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'partial := true', field: 'partial' },
-  /* 153 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 154 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 164 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
-  /* 165 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 166 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 167 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
-  /* 168 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
-  /* 169 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 170 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
-  /* 171 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 172 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
-  /* 173 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 174 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
-  /* 175 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 176 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
-  /* 177 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 178 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
-  /* 179 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 180 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
-  /* 181 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
-  /* 182 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
-  /* 183 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
-  /* 184 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
-  /* 185 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 186 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
-  /* 187 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 188 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
-  /* 189 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
-  /* 190 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 191 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
-  /* 192 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 193 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 202 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 280, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 284, column: 12, text: 'Some(h) == place()' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 284, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 144 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 287, column: 29, text: 'exposed' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 287, column: 43, text: 'Some(h) == place()' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 9, text: 'released := true', field: 'released' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 42, text: 'partial := true', field: 'partial' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 309, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 152 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 311, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 9, text: 'partial := true', field: 'partial' },
+  /* 154 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 155 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 165 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
+  /* 166 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 167 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 168 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
+  /* 169 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
+  /* 170 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 171 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
+  /* 172 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 173 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
+  /* 174 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 175 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
+  /* 176 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 177 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
+  /* 178 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 179 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
+  /* 180 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 181 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
+  /* 182 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
+  /* 183 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
+  /* 184 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
+  /* 185 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
+  /* 186 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 187 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
+  /* 188 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 189 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
+  /* 190 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
+  /* 191 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 192 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
+  /* 193 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 194 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 203 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 206 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
+  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2974,7 +2979,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '5f93d5068cddb4e884e5eba213202d88dc2768c2614a4bd7697374dade0f95d3',
+  hash: '8ec6e8c1be82fd125bf58636441c118375a5de7b31f7091d880a12d1f237f67d',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

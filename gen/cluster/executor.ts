@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'd24e7d6b03b0c0d5068846c545bf3358aac8defaa68162dfa88a26772332f304',
+  hash: 'af8e3e3e9f6a00bb0d03441c40ba61713981d7cfba755ad0034307c00069ccc0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '89a9d71c03eae2926ee77a860cea6b0005901e6cb18cdd868ca15e43244d637d',
+  hash: '9a6cee83cc8a909ca77cea51bba3792c21050f8468d02677a937ca039aa9da81',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'd0c4a20760d3f115411e7e1d8626490aae46091baf16c58ba8235cb86c0768d9',
+  hash: '607106f3201ef8607f827af12b7cf1533e0519a55eb897181e977a40376bc6cc',
   config: settings.fields,
   phases: [],
   state: rules.state,

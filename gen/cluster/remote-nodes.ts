@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '558a8a5dd7f09c83c34979987a91a11eef4b3189662242af83974df06ed3f223',
+  hash: '607a6c110aefcdea5bf22a1adf4821719e4487f8fedb22706938208fba77c19c',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '05a20000b04ef26f51923234e8d7dc930e394dd1eb498ea15967305bca2f93ec',
+  hash: '9a363c4aab6615abbb0fbff040cdd58535d9f24fc43f3f22ee5b259da65ee2dd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'f61e092885bfc69ba6abe94ec3dea1254be1b7dde3500366167ec0d3f4f47664',
+  hash: '6fb92f87f3666e95232962572ba3effc12034dcf26d666fb0428d1cb511d28d3',
   config: settings.fields,
   phases: [],
   state: rules.state,

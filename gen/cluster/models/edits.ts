@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'c4b9ea463332fb2e5dc2ff3c187a1f30cc38e9a76981e4ab129a841c73283221',
+  hash: 'd0845840835254f3fd5e5dd5fe32b473b8fcd15e10be5911ce42955dc4740a27',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'a1ae7230aa962215c9450199ba0728274fb069d90dee9be4a928f1b0795e210b',
+  hash: '115bb766414a36ee248e920d9dddc0772c66cefb33b034f58d35d1d204837cff',
   config: settings.fields,
   phases: [],
   state: rules.state,

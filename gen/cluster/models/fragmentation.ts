@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '8abf9ed2fb483563d0511ad6bab38478a772c939553e8fd1ff0a509052ed6287',
+  hash: '9b4178d190a955221712191ce5ac64fb758d261ae45e1d0091b7d0503409e58d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'eb90ba1f7cd31392749ec989a5de026c92a5e51125c0d3117b64c5a0fec5fc86',
+  hash: '706c3686d1d2e96812f4880ac2a9c75873cc874873a7a494192fa6318d809a03',
   config: settings.fields,
   phases: [],
   state: rules.state,

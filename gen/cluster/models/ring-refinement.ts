@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '6a2327927e09e69c77e4373f6f2720b8c4320b4d56d1b7b3b6fb3c95c094a138',
+  hash: '1a50c173fc952c510f1fb8a5428575b596aab1a71dca6d9340c727950bad5a78',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '6cb77a777ca8e6cca02eb7ba6f214aed11cdad97f6487cc25b14bc71db99600e',
+  hash: '6e0a1bfb266338a207f4652be8e0a52bbe96b6b14901331bed9bbdf0058cfbe1',
   config: settings.fields,
   phases: [],
   state: rules.state,

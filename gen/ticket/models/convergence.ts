@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '1e1e2133e0ddcaab26ea229c604029b06657c3883f0a76c18dcb1832b58ce84a',
+  hash: '643c9bcabcb4a9cdc2a9128ba5b76d3a0eccb75f3bad61b287db2ffc00abbae1',
   config: settings.fields,
   phases: [],
   state: rules.state,

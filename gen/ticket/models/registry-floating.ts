@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '1afe708cf4e1778e04d0ecb86dc53f2db50f0d6700e2101c06c6da8ad84f6462',
+  hash: '89705cc6d4595691e02402c72f49c5c17855256777ea2abe4543ee6ea392403b',
   config: settings.fields,
   phases: [],
   state: rules.state,
