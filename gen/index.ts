@@ -26,6 +26,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Supplies: () => import('./cluster/models/fencer.ts').then(one => one.Supplies),
   SupplyClient: () => import('./cluster/models/fencer.ts').then(one => one.SupplyClient),
   Announcer: () => import('./cluster/models/fragmentation.ts').then(one => one.Announcer),
+  SmallDisk: () => import('./cluster/models/full-disk.ts').then(one => one.SmallDisk),
   Hypervisors: () => import('./cluster/models/migration.ts').then(one => one.Hypervisors),
   GuestAgent: () => import('./cluster/models/migration.ts').then(one => one.GuestAgent),
   Surroundings: () => import('./cluster/models/nodelist.ts').then(one => one.Surroundings),

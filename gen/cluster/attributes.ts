@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '5fa36735d58fc9128e5fa07666fd4b5599c7dcb9b5db2c15aa6ec72409165525',
+  hash: 'e08e0ed2b63fe54316d84364bb4c1a914f510210ecdbdfb53df85c02c4f75647',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -2974,7 +2974,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '385ba8192611dbfd7d3acaf56a23dc810e1837cf8b00a97a21c07cdab4542920',
+  hash: '21ba38107174338187e1b541bdd255bec4e78dc23458d9a2da9ad97d68e96de6',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

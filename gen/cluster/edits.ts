@@ -33,7 +33,7 @@ export type Remark = Rec & {
  * An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
  * the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
  * deleted. The XML includes the standby state of every node, so an edit that changes it clears the overrides made by `SetStandby`.
- * (spec/cluster/edits.mu:19)
+ * `bytes` estimates by how much the edit enlarges the stored state. (spec/cluster/edits.mu:20)
  */
 export type Edit = Rec & {
   readonly token: string
@@ -42,17 +42,18 @@ export type Edit = Rec & {
   readonly changed: SortedSet<string>
   readonly resolves: boolean
   readonly remark: Remark
+  readonly bytes: number
 }
 
-/** The record that the edit with this token produced this epoch. (spec/cluster/edits.mu:29) */
+/** The record that the edit with this token produced this epoch. (spec/cluster/edits.mu:31) */
 export type Receipt = Rec & { readonly token: string; readonly epoch: number }
 
-/** spec/cluster/edits.mu:30 */
+/** spec/cluster/edits.mu:32 */
 export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: Remark }
 
 /**
  * `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
- * configuration, so the two always agree. `history` lists the newest edit first. (spec/cluster/edits.mu:34)
+ * configuration, so the two always agree. `history` lists the newest edit first. (spec/cluster/edits.mu:36)
  */
 export type EditLog = Rec & { readonly receipts: SortedMap<NodeId, Receipt>; readonly history: List<HistoryEntry> }
 
@@ -92,6 +93,7 @@ export const EditShape: RecordShape = {
     { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'resolves', shape: { kind: 'bool' } },
     { name: 'remark', shape: RemarkShape },
+    { name: 'bytes', shape: { kind: 'int' } },
   ],
 }
 
@@ -133,7 +135,7 @@ export const longestHistory: number = 100
 
 export const mostHistoryBytes: number = 1000000
 
-/** spec/cluster/edits.mu:40 */
+/** spec/cluster/edits.mu:42 */
 export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
   const receipt = get(log.receipts, origin)
   if (receipt !== null) return receipt.token === edit.token
@@ -142,13 +144,13 @@ export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
 
 /**
  * Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
- * (spec/cluster/edits.mu:46)
+ * (spec/cluster/edits.mu:48)
  */
 export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
   let history: List<HistoryEntry> = List.of<HistoryEntry>(HistoryEntry$({ epoch, origin, remark: edit.remark }))
   let bytes: number = 0
-  for (const entry of take(log.history, int(longestHistory - 1, '49:34')).items) {
-    bytes = int(bytes + entry.remark.bytes, '50:14')
+  for (const entry of take(log.history, int(longestHistory - 1, '51:34')).items) {
+    bytes = int(bytes + entry.remark.bytes, '52:14')
     if (bytes <= mostHistoryBytes) {
       history = append(history, entry)
     }

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '3535d2c9516754e33c82ebfbce4ea88d6e6deb56ceafe63a959ed48801036152',
+  hash: 'a4fc8d2a0dec89e0dd44ebd961cf215ad0f9be46c0fa3912c618d9945c13aea9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'ab406410800f054b0e3a474fee2cea133b787a0ef5c7611368a54057b913e654',
+  hash: 'f892bf08542111259a710ee53da2e87a1b6adb301a28a030856ecedee9b8619f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '4c44c9e702cbe3cc227af283b389d83b2d143c51b66b652934ba0c3b9f1858f8',
+  hash: '40d159bb9df6ab9be3c458ca4334915727a0978e59b0ad6009483d6762436816',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '66e0c297f357df393c23329cc881d8a9d21e04763379ca3aeaf1de461759a341',
+  hash: 'd597357782f5d24e5dbcdf1438a48c744999afeedccfe103189f6fda21be64f7',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -84,6 +84,23 @@ import {
   type Superseded,
   SupersededShape,
 } from '../cluster/properties.ts'
+import {
+  type CheckSpace,
+  CheckSpaceShape,
+  type CheckStored,
+  CheckStoredShape,
+  type DiskChanged,
+  DiskChangedShape,
+  type NoSpace,
+  NoSpaceShape,
+  type RequestKey,
+  type SpaceChecked,
+  SpaceCheckedShape,
+  type StoredChecked,
+  StoredCheckedShape,
+  changesConfiguration,
+  largestUncheckedEdit,
+} from '../cluster/replication/storage.ts'
 import { type Revision, RevisionShape, descends, extended, older } from '../cluster/revisions.ts'
 import { type Seating, withNodesChanged } from '../cluster/roster.ts'
 import { protocolVersion } from '../cluster/versions.ts'
@@ -112,7 +129,8 @@ import {
  *
  * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
  * and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
- * delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum.
+ * delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum,
+ * and space on every member's disk (see `cluster/replication/storage`).
  *
  * Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
  *
@@ -128,25 +146,25 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:36)
+ * them. (spec/cluster/replication.mu:38)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:40) */
+/** From the store, at startup. (spec/cluster/replication.mu:42) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:42) */
+/** To the store. (spec/cluster/replication.mu:44) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:44)
+ * (spec/cluster/replication.mu:46)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:47)
+ * (spec/cluster/replication.mu:49)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -158,18 +176,19 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * (spec/cluster/replication.mu:69)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:72)
  */
 export type Pending = Rec & {
   readonly order: Order
   readonly base: number
   readonly waiting: SortedSet<NodeId> | null
   readonly revision: Revision | null
+  readonly unchecked: SortedSet<NodeId>
   readonly repeated: boolean
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:78) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:82) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -219,6 +238,7 @@ export const PendingShape: RecordShape = {
     { name: 'base', shape: { kind: 'int' } },
     { name: 'waiting', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'revision', shape: { kind: 'option', of: RevisionShape } },
+    { name: 'unchecked', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'repeated', shape: { kind: 'bool' } },
     { name: 'refused', shape: { kind: 'bool' } },
   ],
@@ -241,27 +261,35 @@ const Retire$ = maker<Order>('kind')
 const Barrier$ = maker<Order>('kind')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const Ring$ = maker<Ring>('rep', 'seq')
+const SpaceReport$ = maker<CibWord>('kind', 'ring', 'asker', 'id', 'enough')
+const Announce$ = maker<Announce>('kind', 'word')
+const Applied$ = maker<CibWord>('kind', 'asker', 'id')
+const NotStored$ = maker<CibWord>('kind', 'ring', 'asker', 'id')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
 const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
 const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
-const Announce$ = maker<Announce>('kind', 'word')
 const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served', 'protocol')
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
 const Hands$ = maker<CibWord>('kind', 'ring', 'configuration')
-const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
+const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
+const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const Answer$ = maker<Answer>('kind', 'id', 'done')
-const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision', 'repeated', 'refused')
+const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision', 'unchecked', 'repeated', 'refused')
 const Seating$ = maker<Seating>('nodes', 'hosts')
+const DiskReport$ = maker<CibWord>('kind', 'ring', 'full')
+const SpaceWanted$ = maker<CibWord>('kind', 'ring', 'id', 'bytes')
+const CheckStored$ = maker<CheckStored>('kind', 'request')
+const NoSpace$ = maker<NoSpace>('kind', 'id', 'node', 'refused')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const KeepsAside$ = maker<CibWord>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
+const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
 const Obey$ = maker<Obey>('kind', 'order', 'from')
-const Applied$ = maker<CibWord>('kind', 'asker', 'id')
 const Unchanged$ = maker<Content>('kind')
 const Revised$ = maker<Revised>('kind', 'revision', 'parent')
 const Stale$ = maker<Stale>('kind', 'id')
@@ -272,28 +300,28 @@ export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:50)
+ * (spec/cluster/replication.mu:52)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:51 */
+/** spec/cluster/replication.mu:53 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:81) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:85) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '84:13')
+    const h = valueAt(cluster.hosts, n, '88:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '85:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '89:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -301,10 +329,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '86:84').permanent,
+              itemAt(cluster.cib.nodes, h, '90:84').permanent,
             ),
           }),
-          '85:5',
+          '89:5',
         ),
       }),
     })
@@ -312,16 +340,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:92) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:96) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '96:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '100:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:100) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:104) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -329,7 +357,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:108) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:112) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -343,13 +371,13 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:115)
+ * (spec/cluster/replication.mu:119)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
 }
 
-/** spec/cluster/replication.mu:118 */
+/** spec/cluster/replication.mu:122 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -391,13 +419,13 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:58 */
+/** spec/cluster/replication.mu:60 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
 }
 
-/** spec/cluster/replication.mu:59 */
+/** spec/cluster/replication.mu:61 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(0, now)
@@ -410,7 +438,7 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 59, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 61, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -424,13 +452,13 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:54)
+ * (spec/cluster/replication.mu:56)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '1a4b287fbebbf3c8820188dcb5b762df034f0b335c22817505711425bec1bedb',
+  hash: '5479a5ec1ea6ebf7659aba9881dd36dfb9fa8e99c518d0d8b2b84c0d8b2d2c3a',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -455,6 +483,8 @@ export interface ReplicatorConfig {
    * ring id, so that two different configurations have the same revision.
    */
   readonly comparesDigests: boolean
+  /** Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds. */
+  readonly checksStorage: boolean
   /** The newest version of the controllers' protocol that this node has. */
   readonly protocol: number
 }
@@ -483,6 +513,9 @@ export interface ReplicatorState {
   readonly conflicts: SortedMap<NodeId, List<Revision>>
   /** The ring is quorate. */
   readonly writable: boolean
+  readonly diskFull: boolean
+  /** The members that have reported a full disk on this ring. */
+  readonly fullDisks: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -505,6 +538,8 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     pending: emptyMap<number, Pending>(),
     conflicts: emptyMap<NodeId, List<Revision>>(),
     writable: false,
+    diskFull: false,
+    fullDisks: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -524,6 +559,8 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     pending: state.pending,
     conflicts: state.conflicts,
     writable: state.writable,
+    diskFull: state.diskFull,
+    fullDisks: state.fullDisks,
     armed: state.armed,
   }
 }
@@ -543,6 +580,9 @@ function settleOfReplicator(state: Open<ReplicatorState>, first: ReplicatorState
 function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<ReplicatorWork> {
   return match<string, Reaction<ReplicatorWork>>(name)
     .with('start', () => () => {})
+    .with('DiskChanged', () => (x, { body }) => onDiskChanged(x, body as DiskChanged))
+    .with('SpaceChecked', () => (x, { body }) => onSpaceChecked(x, body as SpaceChecked))
+    .with('StoredChecked', () => (x, { body }) => onStoredChecked(x, body as StoredChecked))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
@@ -550,7 +590,18 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
     .with('Announced', () => onlyFor(
       'word',
-      ['HasDigest', 'Offers', 'Hands', 'KeepsAside', 'Asked', 'Applied'],
+      [
+        'HasDigest',
+        'Offers',
+        'Hands',
+        'KeepsAside',
+        'Asked',
+        'Applied',
+        'NotStored',
+        'DiskReport',
+        'SpaceWanted',
+        'SpaceReport',
+      ],
       'the message is for another machine, or from an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
@@ -561,23 +612,55 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:160 */
+/** spec/cluster/replication/storage.mu:45 */
+function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
+  const { state } = x
+  if (!x.asked(41, full !== state.diskFull)) return x.refuse(41) // the value is unchanged
+  state.diskFull = x.wrote(42, full)
+  if (x.asked(43, size(state.replicas) !== 0)) {
+    reportDisk(x)
+  }
+}
+
+/** spec/cluster/replication/storage.mu:64 */
+function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): void {
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: SpaceReport$({ kind: 'SpaceReport', ring: request.ring, asker: request.asker, id: request.id, enough }),
+  }))
+}
+
+/** spec/cluster/replication/storage.mu:88 */
+function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
+  const { state } = x
+  if (!x.asked(44, same(request.ring, state.synced))) return x.refuse(44) // the input is from an earlier ring
+  if (x.asked(45, stored)) {
+    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
+  } else {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id }),
+    }))
+  }
+}
+
+/** spec/cluster/replication.mu:168 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(34, stored !== null)) return x.refuse(34) // no CIB is stored, so the initial one applies
+  if (!x.asked(46, stored !== null)) return x.refuse(46) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(35, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(36, stored.discarded)
+    state.loaded = x.wrote(47, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(48, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
-/** spec/cluster/replication.mu:166 */
+/** spec/cluster/replication.mu:174 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(37, size(state.loaded) === 0)) return x.refuse(37) // a stored CIB was loaded
+  if (!x.asked(49, size(state.loaded) === 0)) return x.refuse(49) // a stored CIB was loaded
   state.loaded = x.wrote(
-    38,
+    50,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -591,37 +674,45 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:188 */
+/** spec/cluster/replication.mu:196 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(39, 'Syncing')
+  x.become(51, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:189 */
+/** spec/cluster/replication.mu:197 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(40, 'Syncing')
-  state.synced = x.wrote(41, ring)
-  state.replicas = x.wrote(42, members)
-  state.offers = x.wrote(43, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(44, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(45, emptyMap<NodeId, List<Revision>>())
+  x.become(52, 'Syncing')
+  state.synced = x.wrote(53, ring)
+  state.replicas = x.wrote(54, members)
+  state.offers = x.wrote(55, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(56, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(57, emptyMap<NodeId, List<Revision>>())
+  state.fullDisks = x.wrote(58, emptySet<NodeId>())
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(46, isPerishable(p.order))) {
+    if (x.asked(59, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        47,
-        put(state.pending, id, alter(p, { waiting: null, repeated: p.order.kind === 'Revise' })),
+        60,
+        put(
+          state.pending,
+          id,
+          alter(p, { waiting: null, unchecked: emptySet<NodeId>(), repeated: p.order.kind === 'Revise' }),
+        ),
       )
     }
   }
 }
 
-/** spec/cluster/replication.mu:204 */
+/** spec/cluster/replication.mu:213 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(48, same(ring, state.synced))) return x.refuse(48) // the input is from an earlier ring
-  if (x.asked(49, config.comparesDigests)) {
+  if (!x.asked(61, same(ring, state.synced))) return x.refuse(61) // the input is from an earlier ring
+  if (x.asked(62, state.diskFull)) {
+    reportDisk(x)
+  }
+  if (x.asked(63, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -633,62 +724,93 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:212 */
+/** spec/cluster/replication.mu:222 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(50, same(ring, state.synced))) {
-        state.digests = x.wrote(51, put(state.digests, from2, digest))
+      if (x.asked(64, same(ring, state.synced))) {
+        state.digests = x.wrote(65, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(52, same(ring2, state.synced))) {
+      if (x.asked(66, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          53,
+          67,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(54, subset(state.replicas, keysOf(state.offers)))) return x.refuse(54)
-        state.protocol = x.wrote(55, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '218:21'))
-        if (x.asked(56, allHaveIt(x))) {
+        if (!x.asked(68, subset(state.replicas, keysOf(state.offers)))) return x.refuse(68)
+        state.protocol = x.wrote(69, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '228:21'))
+        if (x.asked(70, allHaveIt(x))) {
           adopt(x, configuration(x))
-        } else if (x.asked(57, self === newest(x))) {
+        } else if (x.asked(71, self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(58, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(72, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring3, configuration: given2 } = msg
-      if (x.asked(59, same(ring3, state.synced))) {
+      if (x.asked(73, same(ring3, state.synced))) {
         adopt(x, given2)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(60, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(74, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(61, state.phase === 'Accepting')) {
+      if (x.asked(75, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(62, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(76, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
+        break matched
+      }
+    }
+    if (msg.kind === 'NotStored') {
+      const { ring: ring4, asker: asker2, id: id3 } = msg
+      if (x.asked(77, isOwnRequest(x, ring4, asker2, id3))) {
+        failForSpace(x, id3, from2, false)
+        break matched
+      }
+    }
+    if (msg.kind === 'DiskReport') {
+      const { ring: ring5, full } = msg
+      if (x.asked(78, same(ring5, state.synced))) {
+        state.fullDisks = x.wrote(
+          79,
+          full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
+        )
+        break matched
+      }
+    }
+    if (msg.kind === 'SpaceWanted') {
+      const { ring: ring6, id: id4, bytes } = msg
+      if (x.asked(80, same(ring6, state.synced))) {
+        x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring6, asker: from2, id: id4 }), bytes }))
+        break matched
+      }
+    }
+    if (msg.kind === 'SpaceReport') {
+      const { ring: ring7, asker: asker3, id: id5, enough } = msg
+      if (x.asked(81, isOwnRequest(x, ring7, asker3, id5))) {
+        countSpace(x, id5, from2, enough)
         break matched
       }
     }
@@ -701,55 +823,63 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:270)
+ * (spec/cluster/replication.mu:290)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(63, state.phase === 'Syncing')) {
-    for (const [id, p] of pairs(state.pending)) {
-      x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order: p.order, base: p.base }) }))
+  if (x.asked(82, state.phase === 'Syncing')) {
+    for (const id of keysOf(state.pending).items) {
+      submit(x, id)
     }
   }
-  x.become(64, 'Accepting')
-  state.writable = x.wrote(65, quorate)
-  if (!x.asked(66, quorate)) return x.refuse(66) // nothing changes without quorum
-  state.served = x.wrote(67, true)
-  if (x.asked(68, revision(x).ring.seq === 0)) {
+  x.become(83, 'Accepting')
+  state.writable = x.wrote(84, quorate)
+  if (!x.asked(85, quorate)) return x.refuse(85) // nothing changes without quorum
+  state.served = x.wrote(86, true)
+  if (x.asked(87, revision(x).ring.seq === 0)) {
     store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
   }
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:289 */
+/** spec/cluster/replication.mu:307 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(69, !has(keysOf(state.pending), id))) return x.refuse(69) // the request is already pending
-  if (x.asked(70, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (!x.asked(88, !has(keysOf(state.pending), id))) return x.refuse(88) // the request is already pending
+  if (x.asked(89, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    71,
+    90,
     put(
       state.pending,
       id,
-      Pending$({ order, base: revision(x).epoch, waiting: null, revision: null, repeated: false, refused: false }),
+      Pending$({
+        order,
+        base: revision(x).epoch,
+        waiting: null,
+        revision: null,
+        unchecked: emptySet<NodeId>(),
+        repeated: false,
+        refused: false,
+      }),
     ),
   )
-  if (x.asked(72, state.phase === 'Accepting')) {
-    x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order, base: revision(x).epoch }) }))
-  } else if (x.asked(73, isPerishable(order))) {
+  if (x.asked(91, state.phase === 'Accepting')) {
+    submit(x, id)
+  } else if (x.asked(92, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:303 */
+/** spec/cluster/replication.mu:320 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(74, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(93, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:429) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:446) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = withNodesChanged(
@@ -761,31 +891,126 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:181) */
+/** spec/cluster/replication/storage.mu:50 */
+function reportDisk(x: ReplicatorWork): void {
+  const { state } = x
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: DiskReport$({ kind: 'DiskReport', ring: state.synced, full: state.diskFull }),
+  }))
+}
+
+/** Multicasts a pending request, or first asks the members for space. (spec/cluster/replication/storage.mu:53) */
+function submit(x: ReplicatorWork, id: number): void {
+  const { state } = x
+  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:54:8').order
+  matched: {
+    if (it.kind === 'Revise') {
+      const { edit } = it
+      if (x.asked(0, needsSpaceCheck(x, edit))) {
+        state.pending = x.wrote(
+          1,
+          put(
+            state.pending,
+            id,
+            alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:55:7'), {
+              unchecked: state.replicas,
+            }),
+          ),
+        )
+        x.emit(Announce$({
+          kind: 'Announce',
+          word: SpaceWanted$({ kind: 'SpaceWanted', ring: state.synced, id, bytes: edit.bytes }),
+        }))
+        break matched
+      }
+    }
+    {
+      multicastRequest(x, id)
+      break matched
+    }
+  }
+}
+
+/**
+ * Counts a member's `SpaceReport`, and sends the edit after the last one.
+ * (spec/cluster/replication/storage.mu:69)
+ */
+function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boolean): void {
+  const { state } = x
+  // the ring is ending, so the check will be repeated
+  if (!x.asked(
+    2,
+    state.phase === 'Accepting' &&
+      has(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:70:43').unchecked, member),
+  )) return
+  state.pending = x.wrote(
+    3,
+    put(
+      state.pending,
+      id,
+      alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:71:5'), {
+        unchecked: without(
+          valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:71:30').unchecked,
+          setOf<NodeId>([member]),
+        ),
+      }),
+    ),
+  )
+  if (x.asked(4, !enough)) {
+    failForSpace(x, id, member, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:74:36').repeated)
+  } else if (x.asked(
+    5,
+    size(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:75:15').unchecked) === 0,
+  )) {
+    multicastRequest(x, id)
+  }
+}
+
+/**
+ * Confirms an applied request to its sender. A change of the configuration must be on disk first.
+ * (spec/cluster/replication/storage.mu:81)
+ */
+function reportApplied(x: ReplicatorWork, id: number, order: Order, asker: NodeId): void {
+  const { config, state } = x
+  if (x.asked(6, config.checksStorage && changesConfiguration(order))) {
+    x.emit(CheckStored$({ kind: 'CheckStored', request: RequestKey$({ ring: state.synced, asker, id }) }))
+  } else {
+    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker, id }) }))
+  }
+}
+
+/** spec/cluster/replication/storage.mu:97 */
+function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: boolean): void {
+  x.emit(NoSpace$({ kind: 'NoSpace', id, node, refused }))
+  answer(x, id, false)
+}
+
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:189) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(0, List.of<Configuration>(now))
+  state.loaded = x.wrote(7, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
 }
 
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:253)
+ * (spec/cluster/replication.mu:273)
  */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(1, !same(given2, before2))) {
+  if (x.asked(8, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x))
-    if (x.asked(2, conflict)) {
-      state.discarded = x.wrote(3, take(concat(List.of<Configuration>(before2), state.discarded), mostDiscarded))
+    if (x.asked(9, conflict)) {
+      state.discarded = x.wrote(10, take(concat(List.of<Configuration>(before2), state.discarded), mostDiscarded))
     }
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '259:45'),
+      new: itemAt(given2.lineage, 0, '279:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -793,21 +1018,35 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(4, size(state.discarded) !== 0)) {
+  if (x.asked(11, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '264:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '284:53'))),
       }),
     }))
   }
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(given2), changed: redefined(before2, given2) }))
 }
 
+/** spec/cluster/replication.mu:317 */
+function multicastRequest(x: ReplicatorWork, id: number): void {
+  const { state } = x
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: Asked$({
+      kind: 'Asked',
+      id,
+      order: valueAt(state.pending, id, '318:52').order,
+      base: valueAt(state.pending, id, '318:77').base,
+    }),
+  }))
+}
+
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:306)
+ * (spec/cluster/replication.mu:323)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -817,21 +1056,21 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(5, allowed)) {
+      if (x.asked(12, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(6, allowed)) {
+      if (x.asked(13, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(7, allowed)) {
+      if (x.asked(14, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -841,80 +1080,80 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(8, !granted)) {
+      if (x.asked(15, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(9, allowed)) {
+      if (x.asked(16, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(10, allowed)) {
-    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: from2, id }) }))
+  if (x.asked(17, allowed)) {
+    reportApplied(x, id, order, from2)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(18, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    12,
-    put(state.pending, id, alter(valueAt(state.pending, id, '322:5'), { waiting: state.replicas })),
+    19,
+    put(state.pending, id, alter(valueAt(state.pending, id, '339:5'), { waiting: state.replicas })),
   )
-  if (x.asked(13, !same(revision(x), before2))) {
+  if (x.asked(20, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      14,
-      put(state.pending, id, alter(valueAt(state.pending, id, '323:31'), { revision: revision(x) })),
+      21,
+      put(state.pending, id, alter(valueAt(state.pending, id, '340:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(15, order.kind === 'Revise')) {
+  if (x.asked(22, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      16,
-      put(state.pending, id, alter(valueAt(state.pending, id, '324:29'), { revision: revision(x) })),
+      23,
+      put(state.pending, id, alter(valueAt(state.pending, id, '341:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    17,
-    put(state.pending, id, alter(valueAt(state.pending, id, '325:5'), { refused: !accepted })),
+    24,
+    put(state.pending, id, alter(valueAt(state.pending, id, '342:5'), { refused: !accepted })),
   )
-  if (x.asked(18, !accepted && !valueAt(state.pending, id, '328:29').repeated)) {
+  if (x.asked(25, !accepted && !valueAt(state.pending, id, '345:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(19, !allowed)) {
+  if (x.asked(26, !allowed)) {
     answer(x, id, false)
   }
 }
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:336)
+ * (spec/cluster/replication.mu:353)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(20, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(27, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(21, size(results) === 0)) {
+  if (x.asked(28, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(22, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(23, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(29, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(30, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(24, edit.resolves)) {
+  if (x.asked(31, edit.resolves)) {
     forgetConflicts(x)
   }
   revise(
     x,
-    alter(redefining(x, itemAt(results, 0, '356:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '373:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -925,43 +1164,43 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:369)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:386)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(25, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(32, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:377) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:394) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(26, valueAt(state.pending, id, '378:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '379:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '380:5'), { waiting })))
-  if (x.asked(28, size(waiting) === 0)) {
+  if (!x.asked(33, valueAt(state.pending, id, '395:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '396:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(34, put(state.pending, id, alter(valueAt(state.pending, id, '397:5'), { waiting })))
+  if (x.asked(35, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:385)
+ * (spec/cluster/replication.mu:402)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '386:32').refused
-  if (x.asked(29, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '403:32').refused
+  if (x.asked(36, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '388:11').revision
+  const made = valueAt(state.pending, id, '405:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(30, done2 && made.epoch > 0)) {
+      if (x.asked(37, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -971,14 +1210,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(31, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(38, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:400)
+ * (spec/cluster/replication.mu:417)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -999,16 +1238,16 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:423 */
+/** spec/cluster/replication.mu:440 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(32, List.of<Configuration>())
-  state.conflicts = x.wrote(33, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(39, List.of<Configuration>())
+  state.conflicts = x.wrote(40, emptyMap<NodeId, List<Revision>>())
 }
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:441)
+ * (spec/cluster/replication.mu:458)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1017,32 +1256,44 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:157 */
+/** spec/cluster/replication/storage.mu:61 */
+function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): boolean {
+  return config.checksStorage &&
+    !same(edit.content, Unchanged$({ kind: 'Unchanged' })) &&
+    (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit)
+}
+
+/** spec/cluster/replication.mu:165 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '157:39')
+  return itemAt(state.loaded, 0, '165:39')
 }
 
-/** spec/cluster/replication.mu:158 */
+/** spec/cluster/replication.mu:166 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '158:29').lineage, 0, '158:29')
+  return itemAt(itemAt(state.loaded, 0, '166:29').lineage, 0, '166:29')
 }
 
-/** spec/cluster/replication.mu:234 */
+/** spec/cluster/replication.mu:252 */
+function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
+  return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
+}
+
+/** spec/cluster/replication.mu:254 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '235:50').revision) &&
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '255:50').revision) &&
       get(state.digests, n) === get(state.digests, self)
   )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:239)
+ * fenced. (spec/cluster/replication.mu:259)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '240:16')
+  let best: NodeId = min(state.replicas, '260:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '242:19')
+    const other = valueAt(state.offers, best, '262:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1053,21 +1304,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:364)
+ * (spec/cluster/replication.mu:381)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:396 */
+/** spec/cluster/replication.mu:413 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '396:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '413:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:416)
+ * (spec/cluster/replication.mu:433)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1082,91 +1333,112 @@ function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<s
 const settingsOfReplicator: Settings<ReplicatorConfig> = {
   fields: [
     { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true },
+    { name: 'checksStorage', shape: { kind: 'bool' }, optional: true },
     { name: 'protocol', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     comparesDigests: () => false,
+    checksStorage: () => false,
     protocol: () => protocolVersion,
   },
   requires: [],
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 182, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 1 */ { kind: 'if', file, line: 255, column: 8, text: 'given != before' },
-  /* 2 */ { kind: 'if', file, line: 258, column: 10, text: 'conflict' },
-  /* 3 */ { kind: 'assign', file, line: 258, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 4 */ { kind: 'if', file, line: 263, column: 8, text: 'discarded != []' },
-  /* 5 */ { kind: 'where', file, line: 311, column: 26, text: 'allowed' },
-  /* 6 */ { kind: 'where', file, line: 312, column: 41, text: 'allowed' },
-  /* 7 */ { kind: 'where', file, line: 313, column: 34, text: 'allowed' },
-  /* 8 */ { kind: 'where', file, line: 317, column: 38, text: 'not granted' },
-  /* 9 */ { kind: 'if', file, line: 318, column: 15, text: 'allowed' },
-  /* 10 */ { kind: 'if', file, line: 320, column: 8, text: 'allowed' },
-  /* 11 */ { kind: 'when', file, line: 321, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 12 */ { kind: 'assign', file, line: 322, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 13 */ { kind: 'if', file, line: 323, column: 8, text: 'revision() != before' },
-  /* 14 */ { kind: 'assign', file, line: 323, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 15 */ { kind: 'if', file, line: 324, column: 8, text: 'order is Revise(_)' },
-  /* 16 */ { kind: 'assign', file, line: 324, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 17 */ { kind: 'assign', file, line: 325, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 18 */ { kind: 'if', file, line: 328, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 19 */ { kind: 'if', file, line: 332, column: 8, text: 'not allowed' },
-  /* 20 */ { kind: 'if', file, line: 338, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 21 */ { kind: 'if', file, line: 343, column: 8, text: 'results == []' },
-  /* 22 */ { kind: 'if', file, line: 347, column: 8, text: 'edit.content == Unchanged' },
-  /* 23 */ { kind: 'if', file, line: 350, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 24 */ { kind: 'if', file, line: 353, column: 8, text: 'edit.resolves' },
-  /* 25 */ { kind: 'when', file, line: 370, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 26 */ { kind: 'when', file, line: 378, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 27 */ { kind: 'assign', file, line: 380, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 28 */ { kind: 'if', file, line: 381, column: 8, text: 'waiting == {}' },
-  /* 29 */ { kind: 'if', file, line: 387, column: 8, text: 'decided and not done' },
-  /* 30 */ { kind: 'where', file, line: 389, column: 24, text: 'done and made.epoch > 0' },
-  /* 31 */ { kind: 'assign', file, line: 392, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 32 */ { kind: 'assign', file, line: 424, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 33 */ { kind: 'assign', file, line: 425, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 34 */ { kind: 'when', file, line: 161, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 35 */ { kind: 'assign', file, line: 162, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 36 */ { kind: 'assign', file, line: 163, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 37 */ { kind: 'when', file, line: 167, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 38 */ { kind: 'assign', file, line: 168, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 39 */ { kind: 'assign', file, line: 188, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 40 */ { kind: 'assign', file, line: 190, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 41 */ { kind: 'assign', file, line: 191, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 42 */ { kind: 'assign', file, line: 192, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 43 */ { kind: 'assign', file, line: 193, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 44 */ { kind: 'assign', file, line: 194, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 45 */ { kind: 'assign', file, line: 195, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 46 */ { kind: 'if', file, line: 197, column: 10, text: 'isPerishable(p.order)' },
-  /* 47 */ { kind: 'assign', file, line: 200, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 205, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 49 */ { kind: 'if', file, line: 206, column: 8, text: 'config.comparesDigests' },
-  /* 50 */ { kind: 'where', file, line: 214, column: 37, text: 'ring == synced' },
-  /* 51 */ { kind: 'assign', file, line: 214, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 52 */ { kind: 'where', file, line: 215, column: 59, text: 'ring == synced' },
-  /* 53 */ { kind: 'assign', file, line: 216, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 54 */ { kind: 'when', file, line: 217, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 55 */ { kind: 'assign', file, line: 218, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 56 */ { kind: 'if', file, line: 219, column: 12, text: 'allHaveIt()' },
-  /* 57 */ { kind: 'if', file, line: 221, column: 19, text: 'self == newest()' },
-  /* 58 */ { kind: 'assign', file, line: 224, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 59 */ { kind: 'where', file, line: 226, column: 34, text: 'ring == synced' },
-  /* 60 */ { kind: 'assign', file, line: 227, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 61 */ { kind: 'where', file, line: 228, column: 47, text: 'phase == Accepting' },
-  /* 62 */ { kind: 'where', file, line: 229, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 63 */ { kind: 'if', file, line: 271, column: 8, text: 'phase == Syncing' },
-  /* 64 */ { kind: 'assign', file, line: 276, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 65 */ { kind: 'assign', file, line: 277, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 66 */ { kind: 'when', file, line: 278, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 67 */ { kind: 'assign', file, line: 279, column: 5, text: 'served := true', field: 'served' },
-  /* 68 */ { kind: 'if', file, line: 281, column: 8, text: 'revision().ring.seq == 0' },
-  /* 69 */ { kind: 'when', file, line: 290, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 70 */ { kind: 'if', file, line: 291, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 71 */ { kind: 'assign', file, line: 296, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
-  /* 72 */ { kind: 'if', file, line: 297, column: 8, text: 'phase == Accepting' },
-  /* 73 */ { kind: 'if', file, line: 299, column: 15, text: 'isPerishable(order)' },
-  /* 74 */ { kind: 'assign', file, line: 303, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 54, column: 46, text: 'needsSpaceCheck(edit)' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 55, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
+  /* 2 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
+  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 72, column: 8, text: 'not enough' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 75, column: 15, text: 'pending[id].unchecked == {}' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 82, column: 8, text: 'config.checksStorage and changesConfiguration(order)' },
+  /* 7 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 8 */ { kind: 'if', file, line: 275, column: 8, text: 'given != before' },
+  /* 9 */ { kind: 'if', file, line: 278, column: 10, text: 'conflict' },
+  /* 10 */ { kind: 'assign', file, line: 278, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 11 */ { kind: 'if', file, line: 283, column: 8, text: 'discarded != []' },
+  /* 12 */ { kind: 'where', file, line: 328, column: 26, text: 'allowed' },
+  /* 13 */ { kind: 'where', file, line: 329, column: 41, text: 'allowed' },
+  /* 14 */ { kind: 'where', file, line: 330, column: 34, text: 'allowed' },
+  /* 15 */ { kind: 'where', file, line: 334, column: 38, text: 'not granted' },
+  /* 16 */ { kind: 'if', file, line: 335, column: 15, text: 'allowed' },
+  /* 17 */ { kind: 'if', file, line: 337, column: 8, text: 'allowed' },
+  /* 18 */ { kind: 'when', file, line: 338, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 19 */ { kind: 'assign', file, line: 339, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 20 */ { kind: 'if', file, line: 340, column: 8, text: 'revision() != before' },
+  /* 21 */ { kind: 'assign', file, line: 340, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 22 */ { kind: 'if', file, line: 341, column: 8, text: 'order is Revise(_)' },
+  /* 23 */ { kind: 'assign', file, line: 341, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 24 */ { kind: 'assign', file, line: 342, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 25 */ { kind: 'if', file, line: 345, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 26 */ { kind: 'if', file, line: 349, column: 8, text: 'not allowed' },
+  /* 27 */ { kind: 'if', file, line: 355, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 28 */ { kind: 'if', file, line: 360, column: 8, text: 'results == []' },
+  /* 29 */ { kind: 'if', file, line: 364, column: 8, text: 'edit.content == Unchanged' },
+  /* 30 */ { kind: 'if', file, line: 367, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 31 */ { kind: 'if', file, line: 370, column: 8, text: 'edit.resolves' },
+  /* 32 */ { kind: 'when', file, line: 387, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 33 */ { kind: 'when', file, line: 395, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 34 */ { kind: 'assign', file, line: 397, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 35 */ { kind: 'if', file, line: 398, column: 8, text: 'waiting == {}' },
+  /* 36 */ { kind: 'if', file, line: 404, column: 8, text: 'decided and not done' },
+  /* 37 */ { kind: 'where', file, line: 406, column: 24, text: 'done and made.epoch > 0' },
+  /* 38 */ { kind: 'assign', file, line: 409, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 39 */ { kind: 'assign', file, line: 441, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 40 */ { kind: 'assign', file, line: 442, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
+  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 45 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
+  /* 46 */ { kind: 'when', file, line: 169, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 47 */ { kind: 'assign', file, line: 170, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 48 */ { kind: 'assign', file, line: 171, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 49 */ { kind: 'when', file, line: 175, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 50 */ { kind: 'assign', file, line: 176, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 51 */ { kind: 'assign', file, line: 196, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 52 */ { kind: 'assign', file, line: 198, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 53 */ { kind: 'assign', file, line: 199, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 54 */ { kind: 'assign', file, line: 200, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 55 */ { kind: 'assign', file, line: 201, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 56 */ { kind: 'assign', file, line: 202, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 57 */ { kind: 'assign', file, line: 203, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 58 */ { kind: 'assign', file, line: 204, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 59 */ { kind: 'if', file, line: 206, column: 10, text: 'isPerishable(p.order)' },
+  /* 60 */ { kind: 'assign', file, line: 209, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 61 */ { kind: 'when', file, line: 214, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 62 */ { kind: 'if', file, line: 215, column: 8, text: 'diskFull' },
+  /* 63 */ { kind: 'if', file, line: 216, column: 8, text: 'config.comparesDigests' },
+  /* 64 */ { kind: 'where', file, line: 224, column: 37, text: 'ring == synced' },
+  /* 65 */ { kind: 'assign', file, line: 224, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 66 */ { kind: 'where', file, line: 225, column: 59, text: 'ring == synced' },
+  /* 67 */ { kind: 'assign', file, line: 226, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 68 */ { kind: 'when', file, line: 227, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 69 */ { kind: 'assign', file, line: 228, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 70 */ { kind: 'if', file, line: 229, column: 12, text: 'allHaveIt()' },
+  /* 71 */ { kind: 'if', file, line: 231, column: 19, text: 'self == newest()' },
+  /* 72 */ { kind: 'assign', file, line: 234, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 73 */ { kind: 'where', file, line: 236, column: 34, text: 'ring == synced' },
+  /* 74 */ { kind: 'assign', file, line: 237, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 75 */ { kind: 'where', file, line: 238, column: 47, text: 'phase == Accepting' },
+  /* 76 */ { kind: 'where', file, line: 239, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 77 */ { kind: 'where', file, line: 240, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 78 */ { kind: 'where', file, line: 241, column: 36, text: 'ring == synced' },
+  /* 79 */ { kind: 'assign', file, line: 241, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 80 */ { kind: 'where', file, line: 243, column: 42, text: 'ring == synced' },
+  /* 81 */ { kind: 'where', file, line: 247, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 82 */ { kind: 'if', file, line: 291, column: 8, text: 'phase == Syncing' },
+  /* 83 */ { kind: 'assign', file, line: 294, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 84 */ { kind: 'assign', file, line: 295, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 85 */ { kind: 'when', file, line: 296, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 86 */ { kind: 'assign', file, line: 297, column: 5, text: 'served := true', field: 'served' },
+  /* 87 */ { kind: 'if', file, line: 299, column: 8, text: 'revision().ring.seq == 0' },
+  /* 88 */ { kind: 'when', file, line: 308, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 89 */ { kind: 'if', file, line: 309, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 90 */ { kind: 'assign', file, line: 314, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 91 */ { kind: 'if', file, line: 315, column: 8, text: 'phase == Accepting' },
+  /* 92 */ { kind: 'if', file, line: 315, column: 50, text: 'isPerishable(order)' },
+  /* 93 */ { kind: 'assign', file, line: 320, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1186,19 +1458,35 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
       durable: false,
     },
     { name: 'writable', shape: { kind: 'bool' }, durable: false, phases: ['Accepting'] },
+    { name: 'diskFull', shape: { kind: 'bool' }, durable: false },
+    { name: 'fullDisks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:120 */
+/** spec/cluster/replication.mu:124 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
-  hears: CibLoaded | FirstCib | Transitional | Regular | SyncDone | Announced | Serving | Ask | Withdraw | Amend,
-  emits: SaveCib
+  hears: DiskChanged
+    | SpaceChecked
+    | StoredChecked
+    | CibLoaded
+    | FirstCib
+    | Transitional
+    | Regular
+    | SyncDone
+    | Announced
+    | Serving
+    | Ask
+    | Withdraw
+    | Amend,
+  emits: Announce
+    | CheckStored
+    | NoSpace
+    | SaveCib
     | Superseded
     | Discarded
-    | Announce
     | Synchronized
     | Obey
     | Revised
@@ -1207,19 +1495,23 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Answer
     | Reconfigured
     | Loaded
+    | CheckSpace
     | InForce,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '4ceea10fa985f6c94bd4e95e75fffc241c10f4fa6464005a57a8cf19beced981',
+  hash: 'b9665583df708b50374a926bb0e227ccdf56219937699697d8ff7acf01cc79e8',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
   timers: [],
   receives: [],
   hears: [
+    DiskChangedShape,
+    SpaceCheckedShape,
+    StoredCheckedShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -1233,10 +1525,12 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   ],
   sends: [],
   emits: [
+    AnnounceShape,
+    CheckStoredShape,
+    NoSpaceShape,
     SaveCibShape,
     SupersededShape,
     DiscardedShape,
-    AnnounceShape,
     SynchronizedShape,
     ObeyShape,
     RevisedShape,
@@ -1245,6 +1539,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     AnswerShape,
     ReconfiguredShape,
     LoadedShape,
+    CheckSpaceShape,
     InForceShape,
   ],
   sites: sitesOfReplicator,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '5c390c453092dbd7354d70a947b28db5c5390b380c8f450ae3b51b30b82413ba',
+  hash: '636ee5985feebd5963cf2761a34e9667c0f615bb5a633989f4e2f58022166ada',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -116,6 +116,15 @@ type ControllerMessage as "CibWord" =
   | RequestSubmitted as "Asked"(id: int, order: ClusterRequest, base: int)
   // The sender has applied and stored request `id` of node `asker`.
   | Applied(asker: Node, id: int)
+  // Full disks (`cluster/replication/storage`).
+  // The sender has applied that request, and has no space to store the resulting configuration.
+  | NotStored(ring: Ring, asker: Node, id: int)
+  // Whether the sender's disk is full. It is sent when that changes, and on a new ring if the disk is full.
+  | DiskReport(ring: Ring, full: bool)
+  // Asks whether each member could store the sender's edit `id`.
+  | SpaceWanted(ring: Ring, id: int, bytes: int)
+  // The answer to `SpaceWanted`.
+  | SpaceReport(ring: Ring, asker: Node, id: int, enough: bool)
   // The node list in the sender's corosync.conf (see `cluster/nodelist`).
   | NodelistReport as "Lists"(snapshot: Snapshot)
   // Tickets (`cluster/leases`).

@@ -10,7 +10,8 @@
 ///
 /// A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
 /// and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
-/// delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum.
+/// delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum,
+/// and space on every member's disk (see `cluster/replication/storage`).
 ///
 /// Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
 ///
@@ -29,6 +30,7 @@ use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announce
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/versions: protocolVersion
+use cluster/replication/storage: CheckSpace, RequestKey
 use cluster/roster: NodeMapping, withNodesChanged
 
 /// The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
@@ -66,11 +68,13 @@ machine CibStore {
 /// - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
 /// - `revision`: the revision that the answer acknowledges.
 /// - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
+/// - `unchecked`: the members whose `SpaceReport` is outstanding.
 type Pending = {
   order: ClusterRequest,
   base: int,
   waiting: set<Node>?,
   revision: Revision?,
+  unchecked: set<Node>,
   repeated: bool = false,
   refused: bool = false
 }
@@ -122,6 +126,8 @@ machine Replicator {
     /// Whether members compare digests as well as revisions. Daemons need this, because a node that loses its disk may reuse a
     /// ring id, so that two different configurations have the same revision.
     comparesDigests: bool = false
+    /// Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds.
+    checksStorage: bool = false
     /// The newest version of the controllers' protocol that this node has.
     protocol: int = protocolVersion
   }
@@ -153,6 +159,8 @@ machine Replicator {
     /// The ring is quorate.
     writable: bool = false
   }
+
+  include cluster/replication/storage
 
   fn configuration(): Configuration = loaded[0]
   fn revision(): Revision = loaded[0].lineage[0]
@@ -193,16 +201,18 @@ machine Replicator {
     offers := {}
     digests := {}
     conflicts := {}
+    fullDisks := {}
     for id, p in pending {
       if isPerishable(p.order) {
         answer(id, false)
       } else {
-        pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }
+        pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }
       }
     }
   }
   on SyncDone(ring) {
     when ring == synced else "the input is from an earlier ring"
+    if diskFull { reportDisk() }
     if config.comparesDigests {
       emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
@@ -227,9 +237,19 @@ machine Replicator {
       ConflictReport(revisions) => conflicts[from] := revisions
       RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)
       Applied(asker, id) where asker == self and id in keys(pending) => confirm(id, from)
+      NotStored(ring, asker, id) where isOwnRequest(ring, asker, id) => failForSpace(id, from, false)
+      DiskReport(ring, full) where ring == synced => fullDisks :=
+        if full then fullDisks + { from } else fullDisks - { from }
+      SpaceWanted(ring, id, bytes) where ring == synced => emit CheckSpace(
+        request: RequestKey(ring: ring, asker: from, id: id),
+        bytes: bytes
+      )
+      SpaceReport(ring, asker, id, enough) where isOwnRequest(ring, asker, id) => countSpace(id, from, enough)
       _ => ignore "the message is for another machine, or from an earlier ring"
     }
   }
+
+  fn isOwnRequest(ring: Ring, asker: Node, id: int): bool = ring == synced and asker == self and id in keys(pending)
 
   fn allHaveIt(): bool =
     forall n, offer in offers: offer.revision == offers[self].revision and get(digests, n) == get(digests, self)
@@ -269,9 +289,7 @@ machine Replicator {
   /// Sends the pending requests on the new ring, and starts to accept requests.
   on Serving(quorate) {
     if phase == Syncing {
-      for id, p in pending {
-        emit Announce(msg: RequestSubmitted(id, order: p.order, base: p.base))
-      }
+      for id in keys(pending) { submit(id) }
     }
     become Accepting
     writable := quorate
@@ -293,12 +311,11 @@ machine Replicator {
       emit RequestAnswered(id, done: false)
       return
     }
-    pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)
-    if phase == Accepting {
-      emit Announce(msg: RequestSubmitted(id, order: order, base: revision().epoch))
-    } else if isPerishable(order) {
-      answer(id, false)
-    }
+    pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})
+    if phase == Accepting { submit(id) } else if isPerishable(order) { answer(id, false) }
+  }
+  routine multicastRequest(id: int) {
+    emit Announce(msg: RequestSubmitted(id, order: pending[id].order, base: pending[id].base))
   }
   on Withdraw(id) { pending := pending - { id } }
 
@@ -317,7 +334,7 @@ machine Replicator {
       SetTicket(_, granted, _) where not granted => emit ApplyRequest(order, from: from)
       _ => if allowed { emit ApplyRequest(order, from: from) }
     }
-    if allowed { emit Announce(msg: Applied(asker: from, id: id)) }
+    if allowed { reportApplied(id, order, from) }
     when from == self and id in keys(pending) else "the request is from another node, or was withdrawn"
     pending[id].waiting := Some(replicas)
     if revision() != before { pending[id].revision := Some(revision()) }

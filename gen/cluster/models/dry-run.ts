@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'eb65d241fa12589fef31d1a245f2966e119da9585f78f7434d493bffdf15f191',
+  hash: '38d058e4e1b12c9de903cd93f4fd76714ec5597ec5b805ee8ec43d39048f67b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -34,6 +34,7 @@ import {
 } from '../../cluster/messages.ts'
 import { bare } from '../../cluster/models/cibs.ts'
 import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
+import { type NoSpace, NoSpaceShape } from '../../cluster/replication/storage.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -44,11 +45,11 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/edits.mu'
 const { itemAt } = partialOps(file)
 
-/** spec/cluster/models/edits.mu:12 */
+/** spec/cluster/models/edits.mu:13 */
 export type Write = Rec & { readonly kind: 'Write' }
 
-/** spec/cluster/models/edits.mu:14 */
-export type Verdict = 'Open' | 'Written' | 'Outdated' | 'Unconfirmed'
+/** spec/cluster/models/edits.mu:15 */
+export type Verdict = 'Open' | 'Written' | 'Outdated' | 'Unconfirmed' | 'Refused'
 
 export const WriteShape: RecordShape = { kind: 'record', name: 'Write', tag: true, fields: [] }
 
@@ -60,6 +61,7 @@ export const VerdictShape: EnumShape = {
     { name: 'Written', fields: [] },
     { name: 'Outdated', fields: [] },
     { name: 'Unconfirmed', fields: [] },
+    { name: 'Refused', fields: [] },
   ],
 }
 
@@ -67,12 +69,14 @@ const FirstCib$ = maker<FirstCib>('kind', 'cluster')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Rewritten$ = maker<Content>('kind', 'source')
 const Remark$ = maker<Remark>('at', 'summary', 'undo', 'bytes')
-const Edit$ = maker<Edit>('token', 'base', 'content', 'changed', 'resolves', 'remark')
+const Edit$ = maker<Edit>('token', 'base', 'content', 'changed', 'resolves', 'remark', 'bytes')
 const Revise$ = maker<Order>('kind', 'edit')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 
 export interface WriterConfig {
   readonly count: number
+  /** The size of its edit. */
+  readonly bytes: number
 }
 
 export interface WriterState {
@@ -122,41 +126,42 @@ function react(name: string): Reaction<WriterWork> {
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .with('Write', () => x => onWrite(x))
     .with('Stale', () => x => onStale(x))
+    .with('NoSpace', () => (x, { body }) => onNoSpace(x, body as NoSpace))
     .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/edits.mu:29 */
+/** spec/cluster/models/edits.mu:32 */
 function onStart(x: WriterWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: bare(config.count) }))
 }
 
-/** spec/cluster/models/edits.mu:30 */
+/** spec/cluster/models/edits.mu:33 */
 function onQuorumChanged(x: WriterWork, { quorate }: QuorumChanged): void {
   const { state } = x
   state.hasQuorum = x.wrote(0, quorate)
 }
 
-/** spec/cluster/models/edits.mu:31 */
+/** spec/cluster/models/edits.mu:34 */
 function onSynchronized(x: WriterWork): void {
   const { state } = x
   x.emit(Serving$({ kind: 'Serving', quorate: state.hasQuorum }))
 }
 
-/** spec/cluster/models/edits.mu:32 */
+/** spec/cluster/models/edits.mu:35 */
 function onSaveCib(x: WriterWork, { stored }: SaveCib): void {
   const { state } = x
   state.read = x.wrote(1, take(stored.current.lineage, 1))
   state.authors = x.wrote(2, new List<NodeId>(stored.current.edits.history.items.map(e => e.origin)))
 }
 
-/** spec/cluster/models/edits.mu:36 */
+/** spec/cluster/models/edits.mu:39 */
 function onWrite(x: WriterWork): void {
-  const { self, state } = x
+  const { config, self, state } = x
   // it has written, or has nothing to edit
   if (!x.asked(3, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(3)
-  state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '38:23').epoch)
+  state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '41:23').epoch)
   const content = Rewritten$({ kind: 'Rewritten', source: self === 1 ? 'first' : 'second' })
   const remark = Remark$({ at: 0, summary: '', undo: '', bytes: 0 })
   x.emit(Ask$({
@@ -166,47 +171,61 @@ function onWrite(x: WriterWork): void {
       kind: 'Revise',
       edit: Edit$({
         token: '',
-        base: itemAt(state.read, 0, '44:37'),
+        base: itemAt(state.read, 0, '49:17'),
         content,
         changed: emptySet<string>(),
         resolves: false,
         remark,
+        bytes: config.bytes,
       }),
     }),
   }))
 }
 
-/** spec/cluster/models/edits.mu:48 */
+/** spec/cluster/models/edits.mu:59 */
 function onStale(x: WriterWork): void {
   const { state } = x
   state.verdict = x.wrote(5, 'Outdated')
 }
 
-/** spec/cluster/models/edits.mu:49 */
+/** spec/cluster/models/edits.mu:60 */
+function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
+  const { state } = x
+  if (x.asked(6, refused)) {
+    state.verdict = x.wrote(7, 'Refused')
+  }
+}
+
+/** spec/cluster/models/edits.mu:63 */
 function onAnswer(x: WriterWork, { done: done2 }: Answer): void {
   const { state } = x
-  if (x.asked(6, state.verdict === 'Open')) {
-    state.verdict = x.wrote(7, done2 ? 'Written' : 'Unconfirmed')
+  if (x.asked(8, state.verdict === 'Open')) {
+    state.verdict = x.wrote(9, done2 ? 'Written' : 'Unconfirmed')
   }
 }
 
 const settings: Settings<WriterConfig> = {
   fields: [
     { name: 'count', shape: { kind: 'int' }, optional: false },
+    { name: 'bytes', shape: { kind: 'int' }, optional: true },
   ],
-  defaults: {},
+  defaults: {
+    bytes: () => 0,
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 30, column: 31, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
-  /* 2 */ { kind: 'assign', file, line: 34, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
-  /* 3 */ { kind: 'when', file, line: 37, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
-  /* 4 */ { kind: 'assign', file, line: 38, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
-  /* 5 */ { kind: 'assign', file, line: 48, column: 14, text: 'verdict := Outdated', field: 'verdict' },
-  /* 6 */ { kind: 'if', file, line: 50, column: 8, text: 'verdict == Open' },
-  /* 7 */ { kind: 'assign', file, line: 50, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
+  /* 0 */ { kind: 'assign', file, line: 33, column: 31, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 1 */ { kind: 'assign', file, line: 36, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
+  /* 2 */ { kind: 'assign', file, line: 37, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
+  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
+  /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
+  /* 5 */ { kind: 'assign', file, line: 59, column: 14, text: 'verdict := Outdated', field: 'verdict' },
+  /* 6 */ { kind: 'if', file, line: 61, column: 8, text: 'refused' },
+  /* 7 */ { kind: 'assign', file, line: 61, column: 18, text: 'verdict := Refused', field: 'verdict' },
+  /* 8 */ { kind: 'if', file, line: 64, column: 8, text: 'verdict == Open' },
+  /* 9 */ { kind: 'assign', file, line: 64, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
 ]
 
 const rules: Rules<WriterConfig, WriterState> = {
@@ -224,23 +243,23 @@ const rules: Rules<WriterConfig, WriterState> = {
 
 /**
  * Submits one edit of the revision that its node has stored. It also stands in for the controller.
- * (spec/cluster/models/edits.mu:17)
+ * (spec/cluster/models/edits.mu:18)
  */
 export const Writer: Machine<WriterConfig, WriterState, {
-  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | Answer,
+  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | Answer,
   emits: FirstCib | Serving | Ask,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'a9394d6daa1c12ef87ca6e8a61cf69bbef695647206c95025ef5e622bd8ca145',
+  hash: '5fdc2de779c8bfcb3553b51dc94b989060e6e2e672339dfd3e5e29199119966e',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [QuorumChangedShape, SynchronizedShape, SaveCibShape, WriteShape, StaleShape, AnswerShape],
+  hears: [QuorumChangedShape, SynchronizedShape, SaveCibShape, WriteShape, StaleShape, NoSpaceShape, AnswerShape],
   sends: [],
   emits: [FirstCibShape, ServingShape, AskShape],
   sites,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5bf30f0e4670850498f2bcd9c50218a00dc74aeba9df7dbf629c786b21c8117e',
+  hash: 'e5b152613da1ac73253f8b6a05efd4a286a5549ddce8969a9a0bbeb0aafd06c7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '1364e522c4a33f0eb00d3d551332437396d210a4db23e7902bd1ecaf920fc425',
+  hash: '0a1c48e6d5d013a924f400a9c373c89cf70858e4af92e03690ca6bebc0d8653b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '61ba5baec3a8244186c08931e79742097f8488d3a6cde3a09caad21deaa73220',
+  hash: 'bac9849832e649a675fd90a35752140ae164267376a26cd45c1f0845e56a60cd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'a4098958ceb381917f5bb3a65e5b4ac442a3bae44b67558ef8f6d116a6a121b5',
+  hash: '1369eba7865ce6a9198457eb5148db4d04d71ab1382b66fe90daeac9251a098c',
   config: settings.fields,
   phases: [],
   state: rules.state,

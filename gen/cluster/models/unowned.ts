@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '79300f6694d36fd5f2707504f9f7d53910a7b3b6217cc8027d89b10aa7ab9da0',
+  hash: 'ebd1f0d216b160a29aff40eb86ff63fc4b40fcff6cffae3334374bbfecd21ccd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '9c0c4e79f0b471cd95d0f8d6a807630b9f757f36c3d8a611d3a75bb49d640b9b',
+  hash: '0aa6f90eca931aed346e5c6f44587758bce297905c54bb7f80373c4d1e97345a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'b45397c69bcbaa0d41b4adbab3abaaa25a590c13e0f6e58bd1f3dddb6702dc31',
+  hash: 'afe28ed5b588163e417616de898205534efb90bddbbd30a299b68b5b33c034a7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,18 +5,21 @@ use cluster/properties: ChangesKept
 use cluster/messages: SubmitRequest, RequestAnswered, FirstCib, Serving, Synchronized
 use cluster/edits: Content, Edit, EditDescription
 use cluster/replication: CibStore, Replicator, SaveCib, Stale
+use cluster/replication/storage: NoSpace
 use cluster/revisions: Revision
 use cluster/models/cibs: bare
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part
 
 signal Write
 
-type Verdict = Open | Written | Outdated | Unconfirmed
+type Verdict = Open | Written | Outdated | Unconfirmed | Refused
 
 /// Submits one edit of the revision that its node has stored. It also stands in for the controller.
 machine Writer {
   config {
     count: int
+    /// The size of its edit.
+    bytes: int = 0
   }
   state {
     hasQuorum: bool = false
@@ -41,11 +44,22 @@ machine Writer {
     emit SubmitRequest(
       id: 1,
       order: Revise(
-        edit: Edit(token: "", base: read[0], content: content, changed: {}, resolves: false, remark: remark)
+        edit: Edit(
+          token: "",
+          base: read[0],
+          content: content,
+          changed: {},
+          resolves: false,
+          remark: remark,
+          bytes: config.bytes
+        )
       )
     )
   }
   on Stale { verdict := Outdated }
+  on NoSpace(refused) {
+    if refused { verdict := Refused }
+  }
   on RequestAnswered(done) {
     if verdict == Open { verdict := if done then Written else Unconfirmed }
   }

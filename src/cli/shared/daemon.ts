@@ -30,6 +30,8 @@ export type Log = (event: string, text: string) => void
 
 /** Logs to stderr, as text prefixed with `name` or as one JSON object per line. */
 export function logger(self: NodeId, name: string, json: boolean): Log {
+  // A line that cannot be written, as on a full disk, is lost. Without a listener, the error would end the process.
+  if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => undefined)
   return (event, text) => {
     const time = new Date().toISOString()
     const line = json ? JSON.stringify({ time, node: self, event, text }) : `${time} ${name}: ${onOneLine(text)}`

@@ -3,13 +3,19 @@ import type { Node, NodeStep } from '../../core/stack.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Control, controlPath } from '../control/control.ts'
 import { signalDispatcher } from '../groups/listeners.ts'
+import { every } from '../host/clock.ts'
 import { createHost, type Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
-import { openStore, type StoreOptions } from '../host/store.ts'
+import { type DiskSpace, openStore, type Store, type StoreOptions } from '../host/store.ts'
 import { openRotating } from '../host/trace-rotation.ts'
 import type { Request } from '../protocol/request.ts'
 import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
+
+const diskCheckMs = 2000
+/** The reserve for a full disk, for a host whose state is a few numbers, and for one that has resources. */
+const smallReserveBytes = 16 * 2 ** 10
+export const largeReserveBytes = 128 * 2 ** 10
 
 export type Log = (event: string, text: string) => void
 /** 'halted' after a run-time error of a spec, or when the disk failed; 'killed' by a member of the ring. */
@@ -54,6 +60,7 @@ interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<StoreOptio
 export interface ServedHost extends Host {
   /** The number of earlier process starts. */
   readonly incarnation: number
+  readonly disk: DiskSpace
   /** Adds services that take the signals of this host. */
   readonly serve: (services: readonly Service[]) => void
 }
@@ -189,9 +196,14 @@ function openHost(
   const trace =
     options.trace === undefined
       ? undefined
-      : openRotating(options.trace, options.traceSecrets ? 'clear' : 'hidden', options.traceLimit)
+      : openRotating(options.trace, options.traceSecrets ? 'clear' : 'hidden', options.traceLimit, {
+          now: clock.now,
+          log: text => options.log('trace', text),
+        })
   if (trace) serve([{ close: trace.close }])
-  const { kept, save } = openStore(options.folder, node.stack, node.self, { ...options, files })
+  const store = openStore(options.folder, node.stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
+  const { kept, save, disk } = store
+  serve([diskMonitor(store, options, onHalt)])
   const observers: ((step: NodeStep) => void)[] = []
   const ports: Ports = {
     now: clock.now,
@@ -211,11 +223,38 @@ function openHost(
   return {
     ...createHost(node, ports, { incarnation, changes: true, onHalt, ...(state && { kept: state }) }),
     incarnation,
+    disk,
     serve: services => {
       serve(services)
       observers.push(signalDispatcher(services.flatMap(({ handlerFor }) => (handlerFor ? [{ handlerFor }] : []))))
       observers.push(...services.flatMap(one => one.observe ?? []))
     },
+  }
+}
+
+/** Checks the free space periodically, and logs when the disk becomes full and when it has space again. */
+function diskMonitor(
+  { disk, checkDisk }: Store,
+  { folder, log, system }: Pick<DaemonOptions, 'folder' | 'log'> & { readonly system: System },
+  onHalt: (why: Error) => void,
+): Service {
+  const report = (): void =>
+    log(
+      'disk',
+      disk.isFull()
+        ? `the disk of ${folder} is full: this node keeps running, and saves its state in its reserve. Free some space`
+        : `the disk of ${folder} is no longer full`,
+    )
+  disk.watch(report)
+  if (disk.isFull()) report()
+  return {
+    close: every(system.clock, diskCheckMs, () => {
+      try {
+        checkDisk()
+      } catch (error) {
+        onHalt(error as Error)
+      }
+    }),
   }
 }
 

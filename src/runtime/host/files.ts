@@ -1,4 +1,15 @@
-import { closeSync, constants, fsyncSync, openSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  constants,
+  fsyncSync,
+  openSync,
+  renameSync,
+  rmSync,
+  statfsSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
 import { createFile, makeTrustedFolder, openTrusted, readTrustedFile } from '../../os/trust.ts'
 
@@ -13,6 +24,12 @@ export interface Files {
   readonly write: (file: string, text: string) => void
   /** Appends and calls fsync. Without this function, every save writes a large state in full. */
   readonly append?: (file: string, text: string) => void
+  /** Overwrites the beginning of an existing file in place, and calls fsync. Without this function, a store has no reserve. */
+  readonly overwrite?: (file: string, text: string) => void
+  /** Removes a file, if it exists. */
+  readonly remove?: (file: string) => void
+  /** The bytes that new files in this folder can take. */
+  readonly freeBytes?: (folder: string) => number
   /** Survives a power loss only after `syncFolder`. */
   readonly rename: (from: string, to: string) => void
   readonly syncFolder: (folder: string) => void
@@ -25,15 +42,46 @@ export const realFiles: Files = {
   write: (file, text) => writeSynced(createFile(file, 0o600), text),
   append: (file, text) =>
     writeSynced(openTrusted(file, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT), text),
+  overwrite: (file, text) => writeSynced(openTrusted(file, constants.O_WRONLY), text),
+  remove: file => rmSync(file, { force: true }),
+  freeBytes,
   rename: (from, to) => renameSync(from, to),
   syncFolder: folder => withDescriptor(openSync(folder, 'r'), fsyncSync),
 }
 
 /** Replaces a file atomically: a crash at any instant leaves the old file or the new one. */
 export function replaceFile(files: Files, file: string, text: string): void {
-  files.write(`${file}.new`, text)
-  files.rename(`${file}.new`, file)
-  files.syncFolder(path.dirname(file))
+  try {
+    files.write(`${file}.new`, text)
+    files.rename(`${file}.new`, file)
+  } catch (error) {
+    // A partial file would take the last free space.
+    if (isNoSpace(error)) files.remove?.(`${file}.new`)
+    throw error
+  }
+  try {
+    files.syncFolder(path.dirname(file))
+  } catch (error) {
+    // Either file may survive a crash now, so this error must not pass for `isNoSpace`.
+    throw new Error((error as Error).message, { cause: error })
+  }
+}
+
+/** Whether a call failed for lack of blocks, inodes or quota. After such an error from `replaceFile`, the old file is in place. */
+export function isNoSpace(error: unknown): boolean {
+  const { code, errno } = (error ?? {}) as NodeJS.ErrnoException
+  // Node 20 has no name for EDQUOT.
+  return code === 'ENOSPC' || errno === -os.constants.errno.EDQUOT
+}
+
+/** Saving a state creates up to this many files. */
+const inodesNeeded = 2
+
+export function freeBytes(folder: string): number {
+  const { bsize, blocks, bfree, bavail, files, ffree } = statfsSync(folder)
+  // A file system without a limit reports totals of 0.
+  if (files > 0 && ffree < inodesNeeded) return 0
+  return blocks === 0 ? Number.POSITIVE_INFINITY : bsize * (process.geteuid?.() === 0 ? bfree : bavail)
 }
 
 function writeSynced(handle: number, text: string): void {

@@ -62,7 +62,8 @@ export function replayJournal(text: string, { length, sha256 }: CommitRecord): J
   return lines.map(line => JSON.parse(line) as Json).reduce((state, delta) => jsonWithDelta(state, delta))
 }
 
-function differences(stack: Stack, before: NodeState, after: NodeState): Json {
+/** The delta between the durable fields of two states. */
+export function differences(stack: Stack, before: NodeState, after: NodeState): Json {
   const all: Record<string, Record<string, Json>> = {}
   for (const [i, machine] of stack.machines.entries())
     for (const { name, shape, durable } of machine.state) {

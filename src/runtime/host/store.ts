@@ -1,12 +1,17 @@
-import { createHash } from 'node:crypto'
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { jsonWithDelta } from '../../core/delta.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
-import { type Files, realFiles, replaceFile } from './files.ts'
+import { type Files, isNoSpace, realFiles } from './files.ts'
 import { PortError } from './host.ts'
-import { beginJournal, type CommitRecord, type Journal, journalFile, replayJournal } from './journal.ts'
+import { differences } from './journal.ts'
+import { openReserve, type Reserve } from './reserve.ts'
+import { readStateFile, readText, type StateFile, type Stored, StoreError, stateWriter } from './state-file.ts'
+
+export { type Stored, StoreError }
 
 /** The stored data that a node finds when it starts. */
 interface LoadedState {
@@ -16,26 +21,28 @@ interface LoadedState {
   readonly state?: NodeState
 }
 
-/** The durable state of one node, in its state folder. The file `kept_<nodeid>` holds the state, or the commit record of a journal. */
+/** The durable state of one node, in its state folder: the file `kept_<nodeid>`, with its journal and its reserve. */
 export interface Store {
   readonly file: string
   readonly kept: LoadedState
-  /** Saves the state atomically and durably before returning, or throws a `PortError`. */
+  /**
+   * Saves the state atomically and durably before returning, or throws a `PortError`. On a full disk, the state of the `deferrable`
+   * machine may be left as it was last saved: see `DiskSpace.isComplete`.
+   */
   readonly save: (state: NodeState) => void
+  /** Notices a full disk, and leaves the reserve once there is space. It is to be called periodically, and may throw a `PortError`. */
+  readonly checkDisk: () => void
+  readonly disk: DiskSpace
 }
 
-const maxFileBytes = 16 * 2 ** 20
-/** This is enough for the largest CIB, its history, and the conflicting CIBs that are preserved for the operator. */
-const maxStateBytes = 160 * 2 ** 20
-/** A larger state is stored in a journal, so that a save writes only the change. */
-const journalThreshold = 64 * 2 ** 10
-
-/** The stored state is unusable. Starting without it could violate guarantees that earlier incarnations gave. */
-export class StoreError extends Error {
-  constructor(file: string, why: string) {
-    super(`${file}: ${why}`)
-    this.name = 'StoreError'
-  }
+export interface DiskSpace {
+  readonly isFull: () => boolean
+  /** Whether the last state is on disk as a whole. */
+  readonly isComplete: () => boolean
+  /** Whether a state that is larger by this size could be saved now. No space is set aside for it. */
+  readonly hasSpaceFor: (bytes: number) => boolean
+  /** The listener is called when `isFull` changes. */
+  readonly watch: (listener: () => void) => void
 }
 
 /** The file is intact, but its state does not match the types of the current spec. */
@@ -45,9 +52,6 @@ export class MisfitError extends StoreError {
   }
 }
 
-/** Durable fields by machine, as stored in JSON. */
-export type Stored = Readonly<Record<string, Readonly<Record<string, Json>>>>
-
 /** Converts the stored state before it is decoded, or returns the reason for refusing it. */
 type Adapt = (stored: Stored) => Stored | string
 
@@ -56,7 +60,16 @@ export interface StoreOptions {
   readonly files?: Files
   /** For a node that can rejoin without its state: a damaged file is renamed instead of refused, and this logs it. */
   readonly onDamage?: (text: string) => void
+  /** The size of the reserve for a full disk. Without one, a save on a full disk fails. */
+  readonly reserveBytes?: number
+  /** A machine that tolerates the loss of its latest changes, which may therefore wait until the disk has space. */
+  readonly deferrable?: string
 }
+
+/** The share of the reserve that the deferrable machine can fill. The rest is for ring ids and other state that cannot wait. */
+const deferrableShare = 0.75
+/** Allows for the rounding of files to whole blocks. */
+const slackBytes = 16 * 2 ** 10
 
 /**
  * Opens a node's store, and counts this start in it. A missing file means a first start. A damaged file is never silently treated as
@@ -70,83 +83,149 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     throw new StoreError(folder, `cannot be made: ${(error as Error).message}`)
   }
   const file = path.join(folder, `kept_${self}`)
-  const kept = load(file, stack, self, options)
-  const head = { node: self, lives: kept.incarnation + 1 }
-  let journal: Journal | undefined
-  /** Whether the last save is known to have left a state file without a journal. */
-  let knownUnjournalled = false
+  const reserve = openReserve(files, file, name => readText(files, name))
+  const { kept, found } = load(file, stack, self, reserve, options)
+  const lives = kept.incarnation + 1
+  const writer = stateWriter(files, file, stack, { node: self, lives })
+  const deferrable = stack.machines.findIndex(one => one.name === options.deferrable)
+  const listeners: (() => void)[] = []
+  /** The content of the state file, to which the reserve's record refers. */
+  let base: Base | undefined = found && lazyBase(stack, found)
+  /** The last state that was given to `save`, and the one on disk. */
+  let [latest, saved] = [kept.state, kept.state]
+  let full = false
+  let failure: PortError | undefined
+  const hasFreeSpace = (bytes: number): boolean =>
+    (files.freeBytes?.(folder) ?? Number.POSITIVE_INFINITY) >= writer.bytes() + bytes + slackBytes
 
-  function writeSnapshot(state: NodeState | undefined): void {
-    const stored = state ? encodeKept(stack, state) : null
-    const snapshot = JSON.stringify(stored)
-    if (Buffer.byteLength(snapshot) > maxStateBytes) throw new RangeError(`it has more than ${maxStateBytes} bytes`)
-    // Journals alternate between two files, so that the old journal stays valid until the state file is replaced.
-    const slotInUse = knownUnjournalled ? undefined : readContent(files, file)?.journal?.slot
-    knownUnjournalled = false
-    const large = state !== undefined && snapshot.length > journalThreshold
-    journal = large
-      ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot })
-      : undefined
-    replaceFile(
-      files,
-      file,
-      withChecksum(journal ? { ...head, journal: journal.commitRecord() } : { ...head, kept: stored }),
-    )
-    if (slotInUse) files.write(journalFile(file, slotInUse), '')
-    knownUnjournalled = !large
+  function setFull(now: boolean): void {
+    if (full === now) return
+    full = now
+    for (const listener of listeners) listener()
   }
 
-  function save(state: NodeState | undefined): void {
+  /** Returns the error if the disk is full. */
+  function writeStateFile(): Error | undefined {
+    const state = latest
     try {
-      if (state && journal?.add(state))
-        replaceFile(files, file, withChecksum({ ...head, journal: journal.commitRecord() }))
-      else writeSnapshot(state)
+      base = { checksum: writer.write(state), state: () => state }
     } catch (error) {
-      journal = undefined
-      throw new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
+      if (isNoSpace(error)) return error as Error
+      throw error
+    }
+    saved = state
+    reserve.clear()
+    reserve.allocate(options.reserveBytes ?? 0)
+    return undefined
+  }
+
+  function writeReserve(state: NodeState | undefined, share: number): boolean {
+    if (!base || reserve.capacity() === 0) return false
+    const before = base.state()
+    const delta = before && state ? differences(stack, before, state) : { '=': state ? encodeKept(stack, state) : null }
+    if (!reserve.write({ base: base.checksum, lives, delta }, share * reserve.capacity())) return false
+    saved = state
+    return true
+  }
+
+  function store(): void {
+    // Encoding a large state for a write that must fail would only delay the step.
+    const noSpace =
+      reserve.used() > 0 && !hasFreeSpace(0) ? new Error('ENOSPC: no space left on device') : writeStateFile()
+    if (!noSpace) return
+    const old = saved?.[deferrable]
+    const deferred = latest && old && old !== latest[deferrable] ? latest.with(deferrable, old) : undefined
+    const stored = deferred
+      ? writeReserve(latest, deferrableShare) || writeReserve(deferred, 1)
+      : writeReserve(latest, 1)
+    if (!stored) throw noSpace
+    setFull(true)
+  }
+
+  /** After a failure the content of the disk is unknown, so nothing more is written. */
+  function guarded(write: () => void): void {
+    if (failure) throw failure
+    try {
+      write()
+    } catch (error) {
+      failure = new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
+      throw failure
     }
   }
-  save(kept.state)
-  return { file, kept, save }
+
+  function checkDisk(): void {
+    const hasSpace = hasFreeSpace(0)
+    if (hasSpace && full) writeStateFile()
+    setFull(!hasSpace || reserve.used() > 0)
+  }
+
+  // An incarnation that was killed may have left a rename unsynced. A record in the reserve must not refer to such a state file.
+  if (found) guarded(() => files.syncFolder(folder))
+  guarded(store)
+  return {
+    file,
+    kept,
+    save: state => {
+      latest = state
+      guarded(store)
+    },
+    checkDisk: () => guarded(checkDisk),
+    disk: {
+      isFull: () => full,
+      isComplete: () => saved === latest,
+      hasSpaceFor: bytes =>
+        (saved === latest && reserve.used() + bytes <= deferrableShare * reserve.capacity()) || hasFreeSpace(bytes),
+      watch: listener => void listeners.push(listener),
+    },
+  }
 }
 
-/** The content of the state file. Version 1 has the state itself in `kept`, and version 2 has a commit record in `journal`. */
-interface Content {
-  readonly version?: number
-  readonly node: NodeId
-  /** The number of starts of the node, including the one that wrote the file. */
-  readonly lives: number
-  readonly kept?: Stored | null
-  readonly journal?: CommitRecord
+interface Base {
+  readonly checksum: string
+  /** `undefined` if the file holds no state, or one in the format of another release. */
+  readonly state: () => NodeState | undefined
 }
 
-/** Formats the state file: one line of JSON, and a line with its SHA-256 to detect corruption. */
-function withChecksum(content: Content): string {
-  const line = JSON.stringify({ muster: 'kept', version: content.journal ? 2 : 1, ...content })
-  return `${line}\n${createHash('sha256').update(line).digest('hex')}\n`
+/** The state is decoded only if a node starts on a full disk. */
+function lazyBase(stack: Stack, { checksum, kept }: StateFile): Base {
+  let decoded: { readonly state?: NodeState } | undefined
+  function decode(): { readonly state?: NodeState } {
+    const state = kept && decodeKept(stack, kept)
+    if (!state || 'why' in state) return {}
+    return isDeepStrictEqual(JSON.parse(JSON.stringify(encodeKept(stack, state))), kept) ? { state } : {}
+  }
+  return {
+    checksum,
+    state: () => {
+      decoded ??= decode()
+      return decoded.state
+    },
+  }
 }
 
-function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): LoadedState {
+function load(
+  file: string,
+  stack: Stack,
+  self: NodeId,
+  reserve: Reserve,
+  options: StoreOptions,
+): { readonly kept: LoadedState; readonly found?: StateFile } {
   const { adapt = stored => stored, files = realFiles } = options
-  const content = readContent(files, file)
-  if (content === undefined) return { incarnation: 0 }
-  if (content === null) return handleDamage(file, 'its checksum does not match', options)
-  const { version, journal } = content
-  if (version !== 1 && version !== 2) throw new StoreError(file, `is of version ${version}, not 1 or 2`)
-  if (content.node !== self) throw new StoreError(file, `belongs to node ${content.node}, not to node ${self}`)
-  const journalPath = journal && journalFile(file, journal.slot)
-  const found = journalPath
-    ? (replayJournal(readText(files, journalPath, 3 * maxStateBytes) ?? '', journal) as Stored)
-    : content.kept
-  if (found === undefined)
-    return handleDamage(file, `${journalPath} is missing or does not match its checksum`, options)
-  if (found === null) return { incarnation: content.lives }
-  const stored = adapt(found)
+  const found = readStateFile(files, file, self)
+  if (found === undefined) return { kept: { incarnation: 0 } }
+  if ('damage' in found) return { kept: handleDamage(file, found.damage, options) }
+  if (reserve.found === 'damaged')
+    return { kept: handleDamage(file, 'neither copy of its reserve matches its checksum', options) }
+  const record = reserve.found?.base === found.checksum ? reserve.found : undefined
+  const incarnation = (record ?? found).lives
+  const json = record ? (jsonWithDelta(found.kept as Json, record.delta) as Stored | null) : found.kept
+  if (json === null) return { kept: { incarnation }, found }
+  const stored = adapt(json)
   if (typeof stored === 'string') throw new MisfitError(file, stored)
   const state = decodeKept(stack, stored)
   // The path begins with `input.kept`, which has a meaning only in a trace.
   if ('why' in state) throw new MisfitError(file, [state.path.slice(2).join('.'), state.why].filter(Boolean).join(': '))
-  return { incarnation: content.lives, state }
+  return { kept: { incarnation, state }, found }
 }
 
 function handleDamage(file: string, why: string, { files = realFiles, onDamage }: StoreOptions): LoadedState {
@@ -160,25 +239,4 @@ function handleDamage(file: string, why: string, { files = realFiles, onDamage }
   }
   onDamage(`${file} ${damaged}. It is kept as ${file}.damaged; this node rejoins without its state`)
   return { incarnation: 0 }
-}
-
-/** Returns `undefined` if the file is missing, and `null` if it is damaged. */
-function readContent(files: Files, file: string): Content | null | undefined {
-  const text = readText(files, file, maxFileBytes)
-  if (text === undefined) return undefined
-  const [line = '', sum = ''] = text.split('\n')
-  const whole = `${line}\n${sum}\n` === text && createHash('sha256').update(line).digest('hex') === sum
-  return whole ? (JSON.parse(line) as Content) : null
-}
-
-function readText(files: Files, file: string, maxBytes: number): string | undefined {
-  try {
-    const size = files.size(file)
-    if (size === undefined) return undefined
-    if (size > maxBytes) throw new StoreError(file, `is longer than ${maxBytes} bytes`)
-    return files.read(file)
-  } catch (error) {
-    if (error instanceof StoreError) throw error
-    throw new StoreError(file, `cannot be read: ${(error as Error).message}`)
-  }
 }

@@ -1,5 +1,5 @@
 import type { Status } from '../control/event-log.ts'
-import { type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
+import { type Daemon, type DaemonOptions, largeReserveBytes, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
 import { realSystem } from '../daemon/system.ts'
 import type { Request } from '../protocol/request.ts'
@@ -66,7 +66,12 @@ export async function startLive(given: LiveOptions): Promise<Live> {
     if (parent) daemon.serve([{ close: parent.links.close }])
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
-      ...(options.members && { adapt: withCurrentCib, onDamage: text => log('state', text) }),
+      ...(options.members && {
+        adapt: withCurrentCib,
+        onDamage: text => log('state', text),
+        reserveBytes: largeReserveBytes,
+        deferrable: 'CibStore',
+      }),
     })
     peers = createPeers({ names: new Map(), members: [], ...options }, transport, host)
     const ring = service.ringNode({ node, daemon, host, transport, peers, parent }, options)

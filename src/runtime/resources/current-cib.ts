@@ -23,6 +23,7 @@ export function currentCib(folder: string, { cluster, system, log }: ResourceCon
   const file = path.join(folder, 'current-cib.xml')
   let last: string | undefined
   let written: string | undefined
+  let failing = false
   let logged: ReadonlySet<string> = new Set()
 
   function changed(): void {
@@ -47,11 +48,14 @@ export function currentCib(folder: string, { cluster, system, log }: ResourceCon
 
   function write(): void {
     if (last === undefined || last === written) return
-    written = last
     try {
       replaceFile(system.files, file, decrypted(last))
+      written = last
+      failing = false
     } catch (error) {
-      log('cib', `cannot update ${file}: ${(error as Error).message}`)
+      // The next minute tick tries again.
+      if (!failing) log('cib', `cannot update ${file}: ${(error as Error).message}`)
+      failing = true
     }
   }
 

@@ -33,6 +33,7 @@ interface Entry {
 
 /** Writes are delayed by this time, or by 1 ms for each entry if that is longer, so that a burst of starts causes few of them. */
 const coalescingMs = 200
+const retryMs = 5000
 const maxBytes = 16 * 1024 * 1024
 
 export function inheritance(folder: string, context: ResourceContext): Inheritance {
@@ -49,6 +50,7 @@ export function inheritanceOf(
   const file = path.join(folder, 'active-resources.json')
   const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
   const reloading = new Map<string, string>()
+  let failing = false
   let cancel: (() => void) | undefined
 
   function load(): readonly Entry[] {
@@ -74,8 +76,11 @@ export function inheritanceOf(
     const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
     try {
       replaceFile(system.files, file, JSON.stringify(all))
+      failing = false
     } catch (error) {
-      log('resource', `cannot update ${file}: ${(error as Error).message}`)
+      if (!failing) log('resource', `cannot update ${file}: ${(error as Error).message}`)
+      failing = true
+      cancel = system.clock.after(retryMs, save)
     }
   }
 
@@ -105,7 +110,10 @@ export function inheritanceOf(
 
   return {
     note,
-    close: save,
+    close: () => {
+      save()
+      cancel?.()
+    },
     announce: () => {
       const probes = [...entries.values()].map(one => [one.probe, one.configured !== configuredNow(one.probe)] as const)
       if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes) }))

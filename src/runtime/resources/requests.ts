@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Answer, satellitesOf } from '../../../gen/cluster/messages.ts'
+import type { NoSpace } from '../../../gen/cluster/replication/storage.ts'
 import type { Stale } from '../../../gen/cluster/replication.ts'
 import {
   answersStopped,
@@ -26,6 +27,7 @@ import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
 import { stableRingMs } from './patience.ts'
 import { resourcesStatus } from './status.ts'
+import { noSpaceText } from './storage.ts'
 import { versionNotes } from './versions.ts'
 
 export interface Requests extends Listener {
@@ -59,7 +61,7 @@ export function createRequests(
   context: ResourceContext,
 ): Requests {
   const { cluster, sendSignal, system } = context
-  const waiting = new Map<number, (done: boolean | 'stale') => void>()
+  const waiting = new Map<number, (done: boolean | Refused) => void>()
   /** For each ticket, the last completed request and the ring on which it completed. */
   const ticketsDone = new Map<string, TicketSituation>()
   let count = 0
@@ -75,13 +77,13 @@ export function createRequests(
     if (mixed !== undefined) return { error: mixed }
     const id = ++count
     const { quorate: wasQuorate, ring } = controller()
-    const answer = new Promise<boolean | 'stale'>(resolve => waiting.set(id, resolve))
+    const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
     sendSignal(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
     const timeoutMs = 'ticket' in fields ? stableRingMs : patience()
     const done = await awaitWithTimeout(system.clock, timeoutMs, answer)
     waiting.delete(id)
-    if (done === 'stale') return { error: 'the CIB has changed meanwhile', stale: true }
+    if (typeof done === 'object') return done
     if (done) return { done }
     if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
     const slow = done === undefined && controller().phase === 'Acting' && controller().ring.seq === ring.seq
@@ -190,7 +192,13 @@ export function createRequests(
     editor,
     retire: () => sendSignal(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
     handlerFor: kind => {
-      if (kind === 'Stale') return signal => waiting.get((signal as Stale).id)?.('stale')
+      if (kind === 'Stale')
+        return signal => waiting.get((signal as Stale).id)?.({ error: 'the CIB has changed meanwhile', stale: true })
+      if (kind === 'NoSpace')
+        return signal => {
+          const { id, node: full, refused } = signal as NoSpace
+          waiting.get(id)?.({ error: noSpaceText(nameIn(cluster(), full), refused) })
+        }
       return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
     },
   }

@@ -8,6 +8,7 @@ import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
+import type { DiskSpace } from '../host/store.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { printable } from './agents/results.ts'
 import type { Executor } from './agents/run.ts'
@@ -32,6 +33,7 @@ import { dispatching } from './remote/dispatch.ts'
 import { type ClusterRequest, createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
+import { storageChecks } from './storage.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -58,6 +60,8 @@ export type WithTools = (
 
 interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
+  /** Needed if the machine `Replicator` has `checksStorage`. */
+  readonly disk?: DiskSpace
   /** Ends the daemon. */
   readonly stop: () => void
   readonly sendSignal: (signal: Named) => void
@@ -121,6 +125,7 @@ export function createResources(options: ResourcesOptions): Resources {
   return {
     ...combineListeners([
       { handlerFor: kind => signalHandlers[kind] },
+      ...(options.disk ? [storageChecks(options.disk, sendSignal)] : []),
       requests,
       attributes,
       running,

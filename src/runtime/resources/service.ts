@@ -1,9 +1,8 @@
 import path from 'node:path'
 import { Untrusted } from '../../os/trust.ts'
 import { controlPath } from '../control/control.ts'
-import type { Assembly } from '../daemon/daemon.ts'
+import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
-import type { Host } from '../host/host.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
@@ -22,7 +21,7 @@ export interface ResourceServiceOptions {
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, configured, state, sendSignal, sendBefore }: Host,
+  { node, configured, state, sendSignal, sendBefore, disk }: ServedHost,
   { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
@@ -63,6 +62,7 @@ export function resourceService(
     log,
     system,
     folder,
+    disk,
     stop: daemon.stop,
     withTools,
   })

@@ -26,6 +26,7 @@ import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
+import { fullDiskNotes } from './storage.ts'
 import { unsupportedNotes } from './unsupported.ts'
 import { versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
@@ -117,6 +118,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...versions,
+      ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
       ...watchdogNotes(node, state),

@@ -11,6 +11,7 @@ import {
   type Daemon,
   type DaemonOptions,
   type Log,
+  largeReserveBytes,
   type ServedHost,
   startDaemon,
 } from '../daemon/daemon.ts'
@@ -66,7 +67,11 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
     const metrics = options.metrics && (await openMetrics(options.metrics, () => host && daemon.metrics()))
     if (metrics) daemon.serve([metrics])
     let server: SatelliteServer | undefined
-    host = daemon.host(node, { send: (to, message) => server?.send(to, message), adapt: withExecutor })
+    host = daemon.host(node, {
+      send: (to, message) => server?.send(to, message),
+      adapt: withExecutor,
+      reserveBytes: largeReserveBytes,
+    })
     const { incarnation } = host
     const { clock } = daemon.system
     const began = clock.now()

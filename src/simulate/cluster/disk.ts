@@ -41,10 +41,22 @@ export function createDisk(r: Random, now: () => number, faults: DiskFaults): Di
       throw full ? failure('ENOSPC', 'no space left on device') : failure('EIO', 'i/o error, fsync')
     },
     append: (file, text) => {
-      const failed = faults.full() || (faults.fsyncFails() && r.chance(0.5))
+      const full = faults.full()
+      const failed = full || (faults.fsyncFails() && r.chance(0.5))
       cached.set(file, read(file) + (failed ? torn(text) : text))
+      if (failed) throw full ? failure('ENOSPC', 'no space left on device') : failure('EIO', 'i/o error, fsync')
+    },
+    // This needs no free space, and is durable without a sync of the folder.
+    overwrite: (file, text) => {
+      const failed = faults.fsyncFails() && r.chance(0.5)
+      const written = failed ? torn(text) : text
+      const result = written + read(file).slice(written.length)
+      cached.set(file, result)
+      synced.push({ at: now(), contents: new Map(synced.at(-1)?.contents).set(file, result) })
       if (failed) throw failure('EIO', 'i/o error, fsync')
     },
+    remove: file => void cached.delete(file),
+    freeBytes: () => (faults.full() ? 0 : Number.POSITIVE_INFINITY),
     rename: (from, to) => {
       cached.set(to, read(from))
       cached.delete(from)

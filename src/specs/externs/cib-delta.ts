@@ -15,6 +15,7 @@ export interface ClusterDelta {
   readonly compiled: string
 }
 
+const digestLength = 22
 const maxOutputLength = 64 * 1024 * 1024
 
 /** The extern functions of `spec/cluster/replication.mu`. They never compress: zlib's output may differ where a trace is replayed. */
@@ -34,6 +35,11 @@ export function clusterDelta(shape: Shape, before: Sourced, after: Sourced): Clu
     source: sourceDelta(before.source, after.source),
     compiled: digestOf(before.source) + deflateRawSync(JSON.stringify(delta)).toString('base64'),
   }
+}
+
+/** The size in bytes of a delta from `clusterDelta` without its compression. */
+export function expandedSize({ source, compiled }: ClusterDelta): number {
+  return Buffer.byteLength(source) + inflateRawSync(Buffer.from(compiled.slice(digestLength), 'base64')).length
 }
 
 /** Applies a delta. Returns `undefined` if it is damaged or was made for another CIB. */
@@ -64,7 +70,7 @@ export function patchedSource(before: string, delta: string): string | undefined
 
 /** Hashes a CIB without its keys, because a replay lacks them. */
 function digestOf(source: string): string {
-  return createHash('sha256').update(withoutKeys(source)).digest('base64url').slice(0, 22)
+  return createHash('sha256').update(withoutKeys(source)).digest('base64url').slice(0, digestLength)
 }
 
 function parsed(text: () => string): unknown {

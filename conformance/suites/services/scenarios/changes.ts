@@ -99,7 +99,9 @@ export const changes: readonly Scenario[] = [
       await c.idle()
       const { output } = await c.last.run('cp', '/dev/zero', `${folder}/filler`)
       c.expect('the disk is full', output.includes('No space left'))
-      await c.stays('the idle node keeps running', () => c.runsStack(c.last) && c.isActive('nginx', c.last), 80)
+      await c.replace(web(c.nodes, otherAddress))
+      await changeKept(c)
+      await c.stays('the node keeps running', () => c.runsStack(c.last) && c.isActive('nginx', c.last), 80)
       await c.idle()
       await c.served(c.last)
       return { fenced: [] }

@@ -3,7 +3,7 @@ import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
-import { clusterDelta, sourceDelta } from '../../../specs/externs/cib-delta.ts'
+import { clusterDelta, expandedSize, sourceDelta } from '../../../specs/externs/cib-delta.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
@@ -59,6 +59,8 @@ interface EditorOptions {
 /** If preparing a change blocks the event loop for longer than this, the editor pauses for this time before sending it. */
 const maxStallMs = 200
 const maxSummaryLength = 200
+/** The stored size of a revision with a name: an edit adds one to the history, and one for each resource that it redefines. */
+const bytesPerEntry = 100
 
 export function createEditor(
   { node, state, members, patience, revise }: EditorOptions,
@@ -98,8 +100,10 @@ export function createEditor(
         ),
       }
     const warnings = [...made.warnings, ...missing]
-    const content = rec({ kind: 'Delta', ...clusterDelta(ClusterShape, before.cluster, made.cluster) })
-    return { ...made, warnings, result, content, undo: sourceDelta(made.cluster.source, before.cluster.source) }
+    const delta = clusterDelta(ClusterShape, before.cluster, made.cluster)
+    const undo = sourceDelta(made.cluster.source, before.cluster.source)
+    const bytes = expandedSize(delta) + undo.length + bytesPerEntry * (made.changed.size + 1) + maxSummaryLength
+    return { ...made, warnings, result, content: rec({ kind: 'Delta', ...delta }), undo, bytes }
   }
 
   /** One compare-and-swap. Returns undefined if another writer came first. */
@@ -113,14 +117,14 @@ export function createEditor(
     if ('error' in proposal) return proposal
     // Compiling a large CIB has delayed the Totem token, and applying it will do so again. Let the token circulate in between.
     if (clock.now() - began > maxStallMs) await new Promise<void>(resolve => clock.after(maxStallMs, resolve))
-    const { content, changed, undo, warnings } = proposal
+    const { content, changed, undo, warnings, bytes } = proposal
     const summary = printable(request.summary).slice(0, maxSummaryLength)
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
     // This token is the id of the request. The epoch distinguishes it from those of an earlier process, even if the clock was set back.
     const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
     // The lineage lists the current revision first, and then its ancestors.
     const base = before.lineage.at(0)
-    const result = await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark }))
+    const result = await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))
     if ('error' in result) return result.stale ? undefined : result
     if (outdated) return stale(request, epoch)
     return {
@@ -163,7 +167,7 @@ function stale(request: EditRequest, epoch: number): Refused {
   }
 }
 
-const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', warnings: [] }
+const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', bytes: 0, warnings: [] }
 
 const maxNamed = 10
 
