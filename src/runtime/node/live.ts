@@ -1,3 +1,4 @@
+import { responseToDamage } from '../../../gen/cluster/stored-state.ts'
 import type { Status } from '../control/event-log.ts'
 import { type Daemon, type DaemonOptions, largeReserveBytes, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
@@ -66,9 +67,11 @@ export async function startLive(given: LiveOptions): Promise<Live> {
     if (parent) daemon.serve([{ close: parent.links.close }])
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
+      ...(responseToDamage(options.members !== undefined) === 'RejoinWithoutState' && {
+        onDamage: text => log('state', text),
+      }),
       ...(options.members && {
         adapt: withCurrentCib,
-        onDamage: text => log('state', text),
         reserveBytes: largeReserveBytes,
         deferrable: 'CibStore',
       }),

@@ -1,14 +1,15 @@
+import { activeRecordAfter, recordedParameters, usesRecordedCall } from '../../../gen/cluster/agent-calls.ts'
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
 import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'
-import { key, rec } from '../../core/value.ts'
+import { key, mapOf, rec } from '../../core/value.ts'
 import { type Attributes, attributesIn, featureSet } from '../../policy/graph/attributes.ts'
 import type { Values } from '../../policy/graph/configuration.ts'
 import { actionAt, resourceAt } from '../../policy/lookup.ts'
 import { nodeNames } from '../../policy/nodes.ts'
 import { longestStartDelay } from '../../policy/support/limitations.ts'
-import { type ActionResult, codes, foundActive, type Operation, statuses } from './agents/operation.ts'
+import type { ActionResult, Operation } from './agents/operation.ts'
 import { configurationOf } from './configuration.ts'
 import { instanceOf, parametersOf, startParametersOf } from './operations.ts'
 
@@ -111,12 +112,10 @@ export function agentCalls(sources: Sources): AgentCalls {
     },
     ended: (operation, result) => {
       const { resource, task, interval } = operation
-      const probe = task === 'monitor' && interval === 0
-      const unclear = result.status !== statuses.notInstalled && result.code !== codes.notRunning
-      if (setsParameters(task, result) || (probe && (foundActive(result) || (unclear && !active.has(resource)))))
-        active.set(resource, operation)
+      const change = activeRecordAfter(task, interval, result.status, result.code, active.has(resource))
+      if (change === 'Remember') active.set(resource, operation)
+      if (change === 'Forget') active.delete(resource)
       if (task === 'stop') stopped.set(resource, operation)
-      if (task === 'stop' && result.status === statuses.done && result.code === codes.ok) active.delete(resource)
     },
     callOf: (given, notice) => {
       const job = given.task === 'settle' ? (rec({ ...given, task: 'stop' }) as Job) : given
@@ -128,7 +127,9 @@ export function agentCalls(sources: Sources): AgentCalls {
       else calls.delete(key(job))
       const { meta } = call.attributes
       const resource = instanceOf(job)
-      const started = undoneBy(job, active.get(resource) ?? (task === 'stop' ? stopped.get(resource) : undefined))
+      const recorded = active.get(resource) ?? (task === 'stop' ? stopped.get(resource) : undefined)
+      const started =
+        recorded && usesRecordedCall(job, recorded.standard, recorded.provider, recorded.type) ? recorded : undefined
       const { standard, provider, type } = started ?? { ...job, standard: job.class }
       const operation = {
         resource,
@@ -154,21 +155,6 @@ export function unplannedCall(cluster: Cluster, host: number, job: Job): Call {
   const parameters = job.task === 'compare' ? startParametersOf(cluster, host, job.name) : ofResource
   const attributes = { parameters: Object.fromEntries(parameters), meta: { on_node: cib.nodes.at(host)?.name } }
   return { source, action: undefined, planned: false, ofResource, attributes, first: false }
-}
-
-/** Whether the resource has the parameters of this call afterwards. Even a failed start may have left it partly active. */
-export function setsParameters(task: string, result?: ActionResult): boolean {
-  if (task === 'reload-agent') return result?.status === statuses.done && result.code === codes.ok
-  return task === 'start' || task === 'migrate_from'
-}
-
-/** The earlier call whose agent and parameters this job must use. If the configured agent has changed, only the old one can stop it. */
-function undoneBy(
-  { task, class: standard, provider, type }: Job,
-  started: Operation | undefined,
-): Operation | undefined {
-  const sameAgent = started?.standard === standard && started.provider === provider && started.type === type
-  return task === 'stop' || (!sameAgent && (task === 'demote' || task === 'notify')) ? started : undefined
 }
 
 export function planOf({ cluster, host, transition: { work, synapses } }: Planned): Plan | undefined {
@@ -225,10 +211,10 @@ function refreshed(call: Call, job: Job, plan: Plan): Call {
   return { ...now, attributes: { ...now.attributes, meta } }
 }
 
-/** A stop uses the parameters in `started`, even if the CIB has changed. Only those of the stop operation itself are current. */
+/** `started` holds the parameters of the recorded call, if the job uses that. */
 function parametersFor({ attributes, ofResource }: Call, started: Texts | undefined): Texts {
   const all = defined({ ...attributes.parameters, crm_feature_set: featureSet })
-  return started ? new Map([...started, ...[...all].filter(([name, value]) => ofResource.get(name) !== value)]) : all
+  return started ? new Map(recordedParameters(mapOf([...started]), mapOf([...all]), mapOf([...ofResource]))) : all
 }
 
 function defined(values: Values): Texts {

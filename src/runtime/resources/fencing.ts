@@ -1,3 +1,5 @@
+import { succeeded } from '../../../gen/cluster/agent-calls.ts'
+import { agentActionOf, isQuery } from '../../../gen/cluster/fence-devices.ts'
 import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
 import type {
@@ -23,7 +25,6 @@ import { parametersOf } from './operations.ts'
 import { type ActionsOf, topologyOf } from './topology.ts'
 
 const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
-const actions: readonly Fencing['action'][] = ['off', 'on', 'list', 'status']
 
 /** Calls the devices that the machine `Fencer` names, and logs the results. */
 export function fencing({ cluster, here, executor, sendSignal, log }: ResourceContext): Listener {
@@ -50,16 +51,16 @@ export function fencing({ cluster, here, executor, sendSignal, log }: ResourceCo
   async function shoot({ device, node: id, name, action, timeout }: Shoot): Promise<void> {
     const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
-    const query = action === 'list' || action === 'status'
+    const query = isQuery(action)
     const target = action === 'on' || ordered.has(id) ? undefined : entryIn(cluster(), id)
     if (!query) log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`)
     const { status, code, reason } = await executor.fence({
       device: { resource: device, type, parameters },
       target: { name, id },
       timeout,
-      action: actions.find(one => one === action) ?? (action === 'poweroff' ? 'off' : 'reboot'),
+      action: agentActionOf(action) as Fencing['action'],
     })
-    const done = status === 0 && code === 0
+    const done = succeeded(status, code)
     const failure = query ? 'is not eligible to fence' : action === 'on' ? 'could not unfence' : 'could not fence'
     if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`)
     sendSignal(rec({ kind: 'Shot', device, node: id, done }))

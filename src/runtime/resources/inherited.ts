@@ -1,10 +1,10 @@
 import path from 'node:path'
+import { inheritedProbe, inheritedRecordAfter, inheritedRecordBefore } from '../../../gen/cluster/agent-calls.ts'
 import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import { replaceFile } from '../host/files.ts'
-import { type ActionResult, codes, foundActive, type Operation, statuses } from './agents/operation.ts'
-import { setsParameters } from './calls.ts'
+import type { ActionResult, Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
 import { instanceOf, parametersOf } from './operations.ts'
 
@@ -85,26 +85,22 @@ export function inheritanceOf(
   }
 
   function note(job: Job, { resource, parameters, meta }: Operation, result?: ActionResult): void {
-    if (job.class === 'stonith' || job.interval > 0) return
-    const probed = job.task === 'monitor'
-    const inactive =
-      result?.status === statuses.done &&
-      (probed ? result.code === codes.notRunning : job.task === 'stop' && result.code === codes.ok)
-    const found = probed && result && foundActive(result) && !entries.has(resource)
+    const change = result
+      ? inheritedRecordAfter(job, result.status, result.code, entries.has(resource))
+      : inheritedRecordBefore(job)
     // The CIB may change while an agent runs.
     if (!result && job.task === 'reload-agent') reloading.set(resource, configuredNow(job))
     const configured = result && job.task === 'reload-agent' ? reloading.get(resource) : undefined
     if (configured !== undefined) reloading.delete(resource)
-    if (found || ((!result || configured !== undefined) && setsParameters(job.task, result))) {
-      const probe = rec({ ...job, task: 'monitor', expected: codes.notRunning })
+    if (change === 'Remember') {
       const kept = [...meta].filter(([name]) => name !== 'name' && !name.startsWith('notify_'))
       entries.set(resource, {
-        probe,
+        probe: inheritedProbe(job),
         configured: configured ?? configuredNow(job),
         parameters: [...parameters],
         meta: kept,
       })
-    } else if (!inactive || !entries.delete(resource)) return
+    } else if (change === 'Keep' || !entries.delete(resource)) return
     cancel ??= system.clock.after(Math.max(coalescingMs, entries.size), save)
   }
 

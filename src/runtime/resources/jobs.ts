@@ -1,17 +1,19 @@
+import { foundActive } from '../../../gen/cluster/agent-calls.ts'
+import { isUrgent } from '../../../gen/cluster/agent-order.ts'
 import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/messages.ts'
 import { failed } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
-import { codes, foundActive, type Operation, statuses, undegraded } from './agents/operation.ts'
+import { codes, type Operation, statuses, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
 import { type ResourceContext, seconds } from './context.ts'
 import type { Inheritance } from './inherited.ts'
 import { degradedText, resultText } from './log-texts.ts'
 import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
-import { createThrottle, isUrgent } from './throttle.ts'
+import { createThrottle } from './throttle.ts'
 
 interface Jobs extends Listener {
   /** Drops the jobs that have not begun. */
@@ -85,7 +87,7 @@ export function jobRunner(
     const text = resultText(job, ended)
     if (text !== undefined) log('resource', text)
     const monitor = `${resource} ${interval}`
-    if (interval > 0 && foundActive(ended) && degraded.has(monitor) !== (undegraded(code) !== code)) {
+    if (interval > 0 && foundActive(status, code) && degraded.has(monitor) !== (undegraded(code) !== code)) {
       if (!degraded.delete(monitor)) degraded.add(monitor)
       log('resource', degradedText(job, ended))
     }

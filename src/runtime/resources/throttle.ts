@@ -1,14 +1,10 @@
+import { cancelsMonitors, laneOf, slotsPerLane, slotTime } from '../../../gen/cluster/agent-order.ts'
 import type { Clock } from '../host/clock.ts'
-import { cancelled, cancelsMonitors } from './agents/action-queue.ts'
+import { cancelled } from './agents/action-queue.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 
-/**
- * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
- * has two slots for each core, and an action releases its slot when it ends or after the lane's time below, in milliseconds.
- */
-const lanes = { start: 2_000, probe: 500, stop: 100, monitor: 50 } as const
-
+/** Limits how many actions begin at once, by the lanes of `spec/cluster/agent-order.mu`. */
 interface Throttle {
   /** `delay` is the operation's `start-delay`, in milliseconds. */
   readonly run: (operation: Operation, delay: number) => Promise<ActionResult>
@@ -32,10 +28,15 @@ interface Waiting {
 }
 
 export function createThrottle(run: Executor['run'], clock: Clock, cores: number): Throttle {
-  const byName = new Map<string, Lane>(
-    Object.entries(lanes).map(([name, hold]) => [name, { hold, queue: new Set(), busy: 0 }]),
-  )
+  const lanes = new Map<string, Lane>()
   const waiting = new Set<Waiting>()
+
+  function laneFor({ task, interval }: Operation): Lane {
+    const name = laneOf(task, interval)
+    const lane = lanes.get(name) ?? { hold: slotTime(name), queue: new Set(), busy: 0 }
+    lanes.set(name, lane)
+    return lane
+  }
 
   function withdraw(one: Waiting): void {
     waiting.delete(one)
@@ -64,7 +65,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
 
   function admit(lane: Lane): void {
     for (const one of lane.queue) {
-      if (lane.busy >= 2 * cores) return
+      if (lane.busy >= slotsPerLane(cores)) return
       begin(one)
     }
   }
@@ -84,7 +85,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
             withdraw(monitor)
             monitor.resolve(cancelled)
           }
-        const one: Waiting = { operation, resolve, lane: byName.get(laneOf(operation)) as Lane }
+        const one: Waiting = { operation, resolve, lane: laneFor(operation) }
         waiting.add(one)
         if (delay > 0) one.cancelDelay = clock.after(delay, () => enqueue(one))
         else enqueue(one)
@@ -94,14 +95,4 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
     },
     close: () => waiting.forEach(withdraw),
   }
-}
-
-/** Stops and demotions may have a deadline, and they wait for notifications. */
-export function isUrgent(task: string): boolean {
-  return cancelsMonitors(task) || task === 'notify'
-}
-
-function laneOf({ task, interval }: Operation): keyof typeof lanes {
-  if (task === 'monitor') return interval > 0 ? 'monitor' : 'probe'
-  return isUrgent(task) ? 'stop' : 'start'
 }

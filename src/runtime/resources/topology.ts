@@ -1,3 +1,4 @@
+import { deviceFor, needsMetadata } from '../../../gen/cluster/fence-devices.ts'
 import type { Device, Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
@@ -18,23 +19,21 @@ export async function topologyOf(
   target: NodeEntry,
   actionsOf: ActionsOf,
 ): Promise<Topology> {
-  const wanted = target.name.toLowerCase()
-  const others = cluster.cib.nodes.items.map(one => one.name.toLowerCase()).filter(name => name !== wanted)
+  const names = setOf(cluster.cib.nodes.items.map(one => one.name.toLowerCase()))
 
   async function deviceOf({ name, type, meta }: ResourceEntry): Promise<Device> {
     const parameters = parametersOf(cluster, here, name)
-    const check = parameters.get('pcmk_host_check')?.toLowerCase() ?? null
-    const listed = hostListOf(parameters)?.some(one => one.toLowerCase() === wanted) ?? null
-    const actions = check === null && listed === null ? await actionsOf(type) : undefined
+    const hosts = hostListOf(parameters)
     const plugs = [parameters.get('pcmk_host_argument') ?? 'port', 'plug'].map(one => parameters.get(one) ?? '')
-    return rec({
+    const settings = rec({
       name,
-      check,
-      listed,
-      actions: actions ? setOf(actions) : null,
-      elsewhere: plugs.some(plug => others.includes(plug.toLowerCase())),
-      unfences: merged(meta, emptyContext).get('provides')?.text === 'unfencing',
+      check: parameters.get('pcmk_host_check')?.toLowerCase() ?? null,
+      hosts: hosts ? setOf(hosts.map(one => one.toLowerCase())) : null,
+      plugs: setOf(plugs.map(one => one.toLowerCase())),
+      provides: merged(meta, emptyContext).get('provides')?.text ?? null,
     })
+    const actions = needsMetadata(settings) ? await actionsOf(type) : undefined
+    return deviceFor(settings, target.name.toLowerCase(), names, actions ? setOf(actions) : null)
   }
 
   const levels = matchingLevels(configurationOf(cluster)?.document.configuration, target)

@@ -1,4 +1,6 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
+import { isSubjectToVeto, vetoOn } from '../../../gen/cluster/vetoes.ts'
+import { List, mapOf } from '../../core/value.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
 import { type ActionResult, codes, statuses } from './agents/operation.ts'
 import { printable } from './agents/results.ts'
@@ -30,19 +32,17 @@ export function limitationNotes(cluster: Cluster): readonly string[] {
 export function refusalOf(cluster: Cluster, name: string): string | undefined {
   const { resources = [], limitations = [] } = configurationOf(cluster) ?? {}
   if (limitations.length === 0) return undefined
-  for (let at = resources.find(one => one.entry.name === name); at; at = resources[at.entry.parent ?? -1]) {
-    const id = at.entry.name
-    const found = limitations.find(one => one.blocks.includes(id))
-    if (found) return printable(found.message)
-  }
-  return undefined
+  // Of several entries for one resource the last counts, and that is to be its first limitation.
+  const vetoes = new Map(limitations.toReversed().flatMap(one => one.blocks.map(id => [id, one.message] as const)))
+  const veto = vetoOn(name, new List(resources.map(one => one.entry)), mapOf([...vetoes]))
+  return veto === null ? undefined : printable(veto)
 }
 
 export function refused(reason: string): Promise<ActionResult> {
   return Promise.resolve({ status: statuses.done, code: codes.notConfigured, reason })
 }
 
-/** Wraps an executor so that a blocked resource fails as "not configured". It is still monitored and stopped. */
+/** Wraps an executor so that a blocked resource fails as "not configured". */
 export function guarded(executor: Executor, cluster: () => Cluster): Executor {
   function refusal(instance: string): Promise<ActionResult> | undefined {
     const reason = refusalOf(cluster(), instance.replace(/:\d+$/, ''))
@@ -50,8 +50,7 @@ export function guarded(executor: Executor, cluster: () => Cluster): Executor {
   }
   return {
     ...executor,
-    run: operation =>
-      (['start', 'promote'].includes(operation.task) && refusal(operation.resource)) || executor.run(operation),
+    run: operation => (isSubjectToVeto(operation.task) && refusal(operation.resource)) || executor.run(operation),
     fence: fencing => refusal(fencing.device.resource) ?? executor.fence(fencing),
   }
 }

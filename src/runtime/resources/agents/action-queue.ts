@@ -1,3 +1,4 @@
+import { cancelsMonitors } from '../../../../gen/cluster/agent-order.ts'
 import type { Clock } from '../../host/clock.ts'
 import { type ActionResult, codes, statuses } from './operation.ts'
 import type { AgentSystem, RunControl } from './program.ts'
@@ -32,9 +33,6 @@ interface ActionQueue {
   readonly close: () => Promise<void>
 }
 
-/** Whether a task cancels the recurring monitors of its resource instead of waiting for them. */
-export const cancelsMonitors = (task: string) => task === 'stop' || task === 'demote'
-
 export const cancelled: ActionResult = {
   status: statuses.cancelled,
   code: codes.generic,
@@ -53,7 +51,6 @@ export function createActionQueue(system: AgentSystem = realAgents): ActionQueue
     if (closed) return Promise.resolve(cancelled)
     const { resource, queue = resource, task, interval, timeout } = request
     const before = waiting.get(queue) ?? []
-    // Otherwise a hanging monitor would delay the stop that recovers from it.
     if (cancelsMonitors(task)) for (const action of before) if (action.recurring) action.cancel()
     const cancellation = new AbortController()
     const held: Promise<unknown>[] = before.map(action => action.gone)

@@ -1,3 +1,4 @@
+import { isSuccessfulExit, mayRetry, retryDelay } from '../../../../gen/cluster/fence-devices.ts'
 import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
 import { fenceInput, type Target } from './fence-input.ts'
 import { type ActionResult, codes } from './operation.ts'
@@ -34,10 +35,7 @@ interface FenceAction {
   readonly argument?: string
 }
 
-const defaultAttempts = 2
-const retryDelayMs = 1_000
-
-/** Runs a fence agent. After a failure it retries, up to `pcmk_…_retries` attempts, while over 30% of the timeout is left. */
+/** Runs a fence agent, and repeats a failed attempt as far as `mayRetry` allows. */
 export async function runFenceAgent(
   agent: FenceAgent,
   request: FenceAction,
@@ -45,23 +43,19 @@ export async function runFenceAgent(
 ): Promise<ActionResult> {
   const { action, parameters, target, argument } = request
   const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? request.timeout
-  const attempts = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '') ?? defaultAttempts
+  const attempts = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '')
   const input = fenceInput(action, parameters, target, argument)
   const began = control.system.clock.now()
   for (let attempt = 1; ; attempt++) {
     const outcome = await runProgram({ ...agent, input }, { ...control, until: began + timeout })
-    const failed = outcome.kind === 'killed' || (outcome.kind === 'exited' && !succeeded(action, outcome.code))
-    if (!failed || attempt >= attempts || control.system.clock.now() - began >= 0.7 * timeout)
+    const failed = outcome.kind === 'killed' || (outcome.kind === 'exited' && !isSuccessfulExit(action, outcome.code))
+    const elapsed = Math.floor(control.system.clock.now() - began)
+    if (!failed || !mayRetry(attempt, attempts, elapsed, Math.floor(timeout)))
       return fenceResult(outcome, action, timeout)
-    await pause(retryDelayMs, control)
+    await pause(retryDelay, control)
   }
 }
 
-/** `status` exits with 2 for a plug that is off. */
-function succeeded(action: string, code: number): boolean {
-  return code === 0 || (action === 'status' && code === 2)
-}
-
 export function fenceResult(outcome: Outcome, task: string, timeout: number): ActionResult {
-  return resultOf(outcome, task, timeout, code => (succeeded(task, code) ? codes.ok : codes.generic))
+  return resultOf(outcome, task, timeout, code => (isSuccessfulExit(task, code) ? codes.ok : codes.generic))
 }

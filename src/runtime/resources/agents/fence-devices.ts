@@ -1,3 +1,5 @@
+import { succeeded } from '../../../../gen/cluster/agent-calls.ts'
+import { delayRange, isQuery, supportedAction } from '../../../../gen/cluster/fence-devices.ts'
 import { readMs } from '../../../formats/cib/data-types.ts'
 import { type FenceAgent, fenceResult, findFenceAgent, runFenceAgent } from './fence-agent.ts'
 import { fenceInput, plugOf, valueFor } from './fence-input.ts'
@@ -32,7 +34,7 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     switch (task) {
       case 'start': {
         const ended = await runFenceAgent(agent, { action: 'monitor', parameters, timeout }, control)
-        if (ended.status === statuses.done && ended.code === codes.ok) started.add(resource)
+        if (succeeded(ended.status, ended.code)) started.add(resource)
         return ended
       }
       case 'monitor':
@@ -53,16 +55,16 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     const agent = findFenceAgent(device.type, paths)
     if ('why' in agent) return notInstalled(agent.why)
     if (action === 'list') return findInList(agent, fencing, control)
-    const { reboot, argument } = await traitsOf(device.type, agent, control)
-    if (action !== 'status') await pause(fencingDelay(fencing, control.system.random), control)
-    const possible = action === 'reboot' && !reboot ? 'off' : action
+    const { reboot = null, argument = 'port' } = (await traitsOf(device.type, agent, control)) ?? {}
+    if (!isQuery(action)) await pause(fencingDelay(fencing, control.system.random), control)
+    const possible = supportedAction(action, reboot)
     return runFenceAgent(agent, { action: possible, parameters: device.parameters, timeout, target, argument }, control)
   }
 
-  async function traitsOf(type: string, agent: FenceAgent, control: RunControl): Promise<FenceTraits> {
+  async function traitsOf(type: string, agent: FenceAgent, control: RunControl): Promise<FenceTraits | undefined> {
     const traits = known.get(type) ?? (await readFenceTraits(agent, control))
     if (traits) known.set(type, traits)
-    return traits ?? { reboot: true, argument: 'port' }
+    return traits
   }
 
   return { run, fence }
@@ -85,14 +87,10 @@ async function findInList(
     : { ...ended, code: codes.generic, reason: `it does not list ${plug}` }
 }
 
-/**
- * The delay before a node is fenced: `pcmk_delay_base`, which may differ by target, extended at random up to `pcmk_delay_max`. It keeps
- * two nodes from fencing each other at the same time.
- */
+/** Draws the delay before a node is fenced. `pcmk_delay_base` may differ by target. */
 export function fencingDelay({ device, action, target }: Fencing, random: () => number): number {
-  if (action === 'on') return 0
   const configured = device.parameters.get('pcmk_delay_base') ?? ''
-  const base = readMs(/[:=]/.test(configured) ? (valueFor(target.name, configured) ?? '') : configured) ?? 0
-  const max = readMs(device.parameters.get('pcmk_delay_max') ?? '') ?? 0
-  return max > base ? base + random() * (max - base) : max > 0 ? max : base
+  const base = readMs(/[:=]/.test(configured) ? (valueFor(target.name, configured) ?? '') : configured)
+  const { least, most } = delayRange(action, base, readMs(device.parameters.get('pcmk_delay_max') ?? ''))
+  return most > least ? least + random() * (most - least) : least
 }

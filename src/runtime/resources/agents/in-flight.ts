@@ -2,6 +2,7 @@ import { readdirSync, rmSync } from 'node:fs'
 import { uptime } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { type OrphanTreatment, orphanTreatment } from '../../../../gen/cluster/agent-order.ts'
 import { checkTrusted, makeTrustedFolder, readTrustedFile, writeNewFile } from '../../../os/trust.ts'
 import { processState } from './process-identity.ts'
 
@@ -21,7 +22,7 @@ interface Orphan {
   readonly task: string
   /** Milliseconds until it times out. */
   readonly left: number
-  /** Resolves when the process has exited. It may run until its timeout, since an interrupted start can still bring up a daemon. */
+  /** Resolves when the process has exited. */
   readonly gone: Promise<void>
 }
 
@@ -74,9 +75,12 @@ function orphanOf(file: string): Orphan | undefined {
     return undefined
   }
   const { resource, task, until } = entry
+  const treatment = (): OrphanTreatment => orphanTreatment(isRunning(), Math.ceil(until - sinceBoot()))
   async function watch(): Promise<void> {
-    for (; isRunning(); await sleep(pollMs, undefined, { ref: false }))
-      if (sinceBoot() >= until) attempt(() => process.kill(-pid, 'SIGKILL'))
+    for (let now = treatment(); now !== 'Ended'; now = treatment()) {
+      if (now === 'Kill') attempt(() => process.kill(-pid, 'SIGKILL'))
+      await sleep(pollMs, undefined, { ref: false })
+    }
     attempt(() => rmSync(file))
   }
   return { resource, task, left: Math.max(0, until - sinceBoot()), gone: watch() }

@@ -76,8 +76,3 @@ export const codeTexts = [
 export function undegraded(code: number): number {
   return code === codes.degraded ? codes.ok : code === codes.degradedPromoted ? codes.promoted : code
 }
-
-/** Whether a monitor with this result found the resource active. */
-export function foundActive({ status, code }: ActionResult): boolean {
-  return status === statuses.done && (undegraded(code) === codes.ok || undegraded(code) === codes.promoted)
-}

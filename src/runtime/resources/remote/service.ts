@@ -1,5 +1,6 @@
 import path from 'node:path'
 import type { Supplied } from '../../../../gen/cluster/remote-executor.ts'
+import { satelliteRefusal } from '../../../../gen/cluster/vetoes.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import type { Assembly } from '../../daemon/daemon.ts'
@@ -46,8 +47,7 @@ export function remoteService(daemon: Assembly, { sendSignal }: Host, options: R
     ...inner,
     run: operation => {
       const { resource, task } = operation
-      const activates = task === 'start' || task === 'promote'
-      const why = unreadable.has(resource) ? 'its parameters did not arrive' : activates && blocked.get(resource)
+      const why = satelliteRefusal(task, !unreadable.has(resource), blocked.get(resource) ?? null)
       return why ? refused(why) : inner.run(operation)
     },
   }

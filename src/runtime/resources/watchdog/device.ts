@@ -1,5 +1,7 @@
 import { closeSync, constants, existsSync, openSync, readFileSync, realpathSync, writeSync } from 'node:fs'
 import path from 'node:path'
+import { defectOf, minTimeoutSeconds } from '../../../../gen/cluster/watchdog-setup.ts'
+import { rec } from '../../../core/value.ts'
 
 /** Each method throws if its system call fails. */
 export interface WatchdogDevice {
@@ -11,10 +13,8 @@ export interface WatchdogDevice {
   readonly disarm: () => void
 }
 
-/** WDIOF_MAGICCLOSE: without it, the death of the daemon stops the watchdog. */
+/** WDIOF_MAGICCLOSE. */
 const magicClose = 0x100
-/** The minimum timeout, given that the device is fed once a second. */
-const minTimeoutSeconds = 3
 
 /** A Linux watchdog device, not yet opened, since that starts it. Throws if it is unfit for fencing. */
 export function watchdogDevice(file: string, sysfs = '/sys/class/watchdog'): WatchdogDevice {
@@ -47,17 +47,22 @@ function checkedTimeout(attributes: string): number {
   const read = (name: string): string => readFileSync(path.join(attributes, name), 'utf8').trim()
   if (!existsSync(path.join(attributes, 'timeout')))
     throw new Error(`${attributes}/timeout is missing: the kernel needs CONFIG_WATCHDOG_SYSFS`)
-  // Opening a running device would feed it, while the other nodes may be relying on the reset.
-  if (read('state') !== 'inactive')
-    throw new Error(
-      'it is already running: another program uses it, or a node has died and this machine is about to be reset',
-    )
-  if (read('nowayout') !== '0') throw new Error('with nowayout it cannot be stopped for maintenance or a shutdown')
-  // Older kernels do not have this attribute.
-  if (existsSync(path.join(attributes, 'options')) && (Number(read('options')) & magicClose) === 0)
-    throw new Error('it lacks magic close, so it would stop when the daemon dies')
   const seconds = Number(read('timeout'))
-  if (!Number.isInteger(seconds) || seconds < minTimeoutSeconds)
-    throw new Error(`its timeout is ${read('timeout')} s, and must be at least ${minTimeoutSeconds} s`)
-  return seconds * 1000
+  const defect = defectOf(
+    rec({
+      running: read('state') !== 'inactive',
+      nowayout: read('nowayout') !== '0',
+      magicClose: existsSync(path.join(attributes, 'options')) ? (Number(read('options')) & magicClose) !== 0 : null,
+      seconds: Number.isInteger(seconds) ? seconds : null,
+    }),
+  )
+  if (defect === null) return seconds * 1000
+  const reasons = {
+    AlreadyRunning:
+      'it is already running: another program uses it, or a node has died and this machine is about to be reset',
+    Unstoppable: 'with nowayout it cannot be stopped for maintenance or a shutdown',
+    NoMagicClose: 'it lacks magic close, so it would stop when the daemon dies',
+    TimeoutTooShort: `its timeout is ${read('timeout')} s, and must be at least ${minTimeoutSeconds} s`,
+  }
+  throw new Error(reasons[defect])
 }

@@ -1,6 +1,7 @@
 import type { WatchdogStarved } from '../../../../gen/cluster/watchdog.ts'
+import { leaseFor, minorityOptionOf } from '../../../../gen/cluster/watchdog-setup.ts'
 import type { Named } from '../../../core/machine.ts'
-import { rec } from '../../../core/value.ts'
+import { rec, setOf } from '../../../core/value.ts'
 import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
 import type { MachineConfig } from '../../control/configure.ts'
 import type { Log } from '../../daemon/daemon.ts'
@@ -8,21 +9,24 @@ import type { Service } from '../../daemon/service.ts'
 import type { Host } from '../../host/host.ts'
 import type { WatchdogDevice } from './device.ts'
 
-/** The lease covers the loss of a node, with two seconds for the heartbeats before and after. */
+/** The settings of the machine `Watchdog`. `timeout` is the device's, in milliseconds. */
 export function watchdogConfig({ totem }: CorosyncConf, timeout: number): MachineConfig {
-  return { device: timeout, lease: totem.token + totem.consensus + 2000 }
+  return { device: timeout, lease: leaseFor(totem.token, totem.consensus) }
 }
 
-/** Names a configured option that can give quorum to half of the nodes or fewer. Their watchdogs would then reset them. */
+/** Names an option of this file that rules out watchdog fencing. */
 export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefined {
-  return Object.entries({
-    two_node: quorum.twoNode,
-    auto_tie_breaker: quorum.autoTieBreaker,
-    last_man_standing: quorum.lastManStanding,
-    allow_downscale: quorum.allowDownscale,
-    'a quorum device': quorum.device !== undefined,
-    'unequal quorum_votes': new Set(nodes.map(one => one.votes)).size > 1,
-  }).find(([, on]) => on)?.[0]
+  const { twoNode, autoTieBreaker, lastManStanding, allowDownscale, device } = quorum
+  const votes = setOf(nodes.map(one => one.votes))
+  const options = rec({
+    twoNode,
+    autoTieBreaker,
+    lastManStanding,
+    allowDownscale,
+    hasDevice: device !== undefined,
+    votes,
+  })
+  return minorityOptionOf(options) ?? undefined
 }
 
 /** Applies the signals of the machine `Watchdog` to the device. It has no `close`, so any other exit leaves the device armed. */

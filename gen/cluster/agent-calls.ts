@@ -1,0 +1,122 @@
+// Written by `npm run gen` from spec/cluster/agent-calls.mu. Do not edit.
+
+import { alter, get, keepPairs, merge } from '../../src/core/ops.ts'
+import type { EnumShape } from '../../src/core/shape.ts'
+import type { SortedMap } from '../../src/core/value.ts'
+import { type Job, isProbe } from '../cluster/outcomes.ts'
+
+/**
+ * The agent and parameters with which a resource is active, and which calls must use them.
+ *
+ * The parameters may be secret, so the runtime holds the records: one in memory, and one on disk for the node's next incarnation, which
+ * probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `cluster/outcomes`.
+ */
+
+/** `Remember` makes this call the resource's record. (spec/cluster/agent-calls.mu:9) */
+export type RecordChange = 'Remember' | 'Forget' | 'Keep'
+
+export const RecordChangeShape: EnumShape = {
+  kind: 'enum',
+  name: 'RecordChange',
+  cases: [{ name: 'Remember', fields: [] }, { name: 'Forget', fields: [] }, { name: 'Keep', fields: [] }],
+}
+
+/** spec/cluster/agent-calls.mu:11 */
+export function succeeded(status: number, code: number): boolean {
+  return status === 0 && code === 0
+}
+
+/**
+ * Whether a monitor has found the resource running or promoted, possibly degraded.
+ * (spec/cluster/agent-calls.mu:14)
+ */
+export function foundActive(status: number, code: number): boolean {
+  return status === 0 && (code === 0 || code === 8 || code === 190 || code === 191)
+}
+
+/**
+ * Whether a task may leave the resource active with the parameters of its call, even if it fails.
+ * (spec/cluster/agent-calls.mu:17)
+ */
+export function activates(task: string): boolean {
+  return task === 'start' || task === 'migrate_from'
+}
+
+/** spec/cluster/agent-calls.mu:19 */
+export function isSuccessfulReload(task: string, status: number, code: number): boolean {
+  return task === 'reload-agent' && succeeded(status, code)
+}
+
+/**
+ * The change of the record in memory after a call. A failed probe leaves open whether the resource is active, unless the agent is missing.
+ * (spec/cluster/agent-calls.mu:22)
+ */
+export function activeRecordAfter(
+  task: string,
+  interval: number,
+  status: number,
+  code: number,
+  isRecorded: boolean,
+): RecordChange {
+  const mayBeActive = foundActive(status, code) || !isRecorded && status !== 7 && code !== 7
+  if (activates(task) ||
+    isSuccessfulReload(task, status, code) ||
+    task === 'monitor' && interval === 0 && mayBeActive) {
+    return 'Remember'
+  }
+  return task === 'stop' && succeeded(status, code) ? 'Forget' : 'Keep'
+}
+
+/**
+ * Fence devices do not outlive the daemon, and recurring operations change nothing.
+ * (spec/cluster/agent-calls.mu:31)
+ */
+export function affectsInheritance(job: Job): boolean {
+  return job.class !== 'stonith' && job.interval <= 0
+}
+
+/**
+ * The change of the record on disk before a call, since the daemon may die while the agent runs.
+ * (spec/cluster/agent-calls.mu:34)
+ */
+export function inheritedRecordBefore(job: Job): RecordChange {
+  return affectsInheritance(job) && activates(job.task) ? 'Remember' : 'Keep'
+}
+
+/** The change of the record on disk after a call. (spec/cluster/agent-calls.mu:38) */
+export function inheritedRecordAfter(job: Job, status: number, code: number, isRecorded: boolean): RecordChange {
+  return !affectsInheritance(job)
+    ? 'Keep'
+    : isProbe(job) && foundActive(status, code) && !isRecorded || isSuccessfulReload(job.task, status, code)
+        ? 'Remember'
+        : isProbe(job) && status === 0 && code === 7 || job.task === 'stop' && succeeded(status, code)
+            ? 'Forget'
+            : 'Keep'
+}
+
+/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:46) */
+export function inheritedProbe(job: Job): Job {
+  return alter(job, { task: 'monitor', expected: 7 })
+}
+
+/**
+ * Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
+ * demote and stop the resource. (spec/cluster/agent-calls.mu:50)
+ */
+export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
+  return job.task === 'stop' ||
+    (job.task === 'demote' || job.task === 'notify') &&
+      (job.class !== class2 || job.provider !== provider || job.type !== type2)
+}
+
+/**
+ * The parameters of such a job: the `recorded` ones, even if the CIB has changed. Of the `configured` ones, only those count that the
+ * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:57)
+ */
+export function recordedParameters(
+  recorded: SortedMap<string, string>,
+  configured: SortedMap<string, string>,
+  ofResource: SortedMap<string, string>,
+): SortedMap<string, string> {
+  return merge(recorded, keepPairs(configured, (name2, value) => get(ofResource, name2) !== value))
+}

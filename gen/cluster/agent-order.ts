@@ -1,0 +1,78 @@
+// Written by `npm run gen` from spec/cluster/agent-order.mu. Do not edit.
+
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape } from '../../src/core/shape.ts'
+
+/**
+ * When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
+ * earlier incarnation has left running. These functions decide the exceptions, and how many actions of different resources begin at once.
+ */
+
+const file = 'spec/cluster/agent-order.mu'
+const { int } = partialOps(file)
+
+/**
+ * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
+ * has a few slots, and an action releases its slot when it ends or after `slotTime`.
+ * (spec/cluster/agent-order.mu:13)
+ */
+export type Lane = 'Starts' | 'Probes' | 'Stops' | 'Monitors'
+
+/** The treatment of an agent that an earlier incarnation has started. (spec/cluster/agent-order.mu:28) */
+export type OrphanTreatment = 'Ended' | 'Await' | 'Kill'
+
+export const LaneShape: EnumShape = {
+  kind: 'enum',
+  name: 'Lane',
+  cases: [
+    { name: 'Starts', fields: [] },
+    { name: 'Probes', fields: [] },
+    { name: 'Stops', fields: [] },
+    { name: 'Monitors', fields: [] },
+  ],
+}
+
+export const OrphanTreatmentShape: EnumShape = {
+  kind: 'enum',
+  name: 'OrphanTreatment',
+  cases: [{ name: 'Ended', fields: [] }, { name: 'Await', fields: [] }, { name: 'Kill', fields: [] }],
+}
+
+/**
+ * Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
+ * the stop that recovers from it. (spec/cluster/agent-order.mu:6)
+ */
+export function cancelsMonitors(task: string): boolean {
+  return task === 'stop' || task === 'demote'
+}
+
+/** Stops and demotions may have a deadline, and they wait for notifications. (spec/cluster/agent-order.mu:9) */
+export function isUrgent(task: string): boolean {
+  return cancelsMonitors(task) || task === 'notify'
+}
+
+/** spec/cluster/agent-order.mu:15 */
+export function laneOf(task: string, interval: number): Lane {
+  return task === 'monitor' ? interval > 0 ? 'Monitors' : 'Probes' : isUrgent(task) ? 'Stops' : 'Starts'
+}
+
+/** spec/cluster/agent-order.mu:18 */
+export function slotsPerLane(cores: number): number {
+  return int(2 * cores, '18:36')
+}
+
+/** spec/cluster/agent-order.mu:20 */
+export function slotTime(lane: Lane): number {
+  if (lane === 'Starts') return 2000
+  if (lane === 'Probes') return 500
+  if (lane === 'Stops') return 100
+  return 50
+}
+
+/**
+ * An orphan may run until its timeout, since an interrupted start can still bring up a daemon. `timeLeft` is in milliseconds.
+ * (spec/cluster/agent-order.mu:31)
+ */
+export function orphanTreatment(isRunning: boolean, timeLeft: number): OrphanTreatment {
+  return !isRunning ? 'Ended' : timeLeft > 0 ? 'Await' : 'Kill'
+}

@@ -1,0 +1,143 @@
+// Written by `npm run gen` from spec/cluster/fence-devices.mu. Do not edit.
+
+import { among, given, has, meets, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import type { Device } from '../cluster/fence-levels.ts'
+
+/**
+ * Single calls of a fence device: which device fits a target, which action its agent gets, and its delay, retries and success.
+ * `cluster/fence-levels` decides which calls are made. Times are in milliseconds.
+ */
+
+const file = 'spec/cluster/fence-devices.mu'
+const { int } = partialOps(file)
+
+/**
+ * A device's parameters, with node names and `check` in lower case.
+ *
+ * - `check`: `pcmk_host_check`.
+ * - `hosts`: the nodes of `pcmk_host_list` and `pcmk_host_map`; `None` if neither is set.
+ * - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
+ * - `provides`: the meta-attribute of that name. (spec/cluster/fence-devices.mu:12)
+ */
+export type DeviceSettings = Rec & {
+  readonly name: string
+  readonly check: string | null
+  readonly hosts: SortedSet<string> | null
+  readonly plugs: SortedSet<string>
+  readonly provides: string | null
+}
+
+/** The runtime draws the delay from this range. (spec/cluster/fence-devices.mu:43) */
+export type DelayRange = Rec & { readonly least: number; readonly most: number }
+
+export const DeviceSettingsShape: RecordShape = {
+  kind: 'record',
+  name: 'DeviceSettings',
+  tag: false,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'check', shape: { kind: 'option', of: { kind: 'text' } } },
+    { name: 'hosts', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
+    { name: 'plugs', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'provides', shape: { kind: 'option', of: { kind: 'text' } } },
+  ],
+}
+
+export const DelayRangeShape: RecordShape = {
+  kind: 'record',
+  name: 'DelayRange',
+  tag: false,
+  fields: [{ name: 'least', shape: { kind: 'int' } }, { name: 'most', shape: { kind: 'int' } }],
+}
+
+const Device$ = maker<Device>('name', 'check', 'listed', 'actions', 'elsewhere', 'unfences')
+const DelayRange$ = maker<DelayRange>('least', 'most')
+
+export const defaultAttempts: number = 2
+
+export const retryDelay: number = 1000
+
+/**
+ * Whether the agent's metadata decides how the device is checked (see `checkOf`).
+ * (spec/cluster/fence-devices.mu:15)
+ */
+export function needsMetadata(settings: DeviceSettings): boolean {
+  return settings.check === null && settings.hosts === null
+}
+
+/**
+ * Describes a device for one target. `names` are those of all nodes, and `actions` those in the agent's metadata.
+ * (spec/cluster/fence-devices.mu:18)
+ */
+export function deviceFor(
+  settings: DeviceSettings,
+  target: string,
+  names: SortedSet<string>,
+  actions: SortedSet<string> | null,
+): Device {
+  return Device$({
+    name: settings.name,
+    check: settings.check,
+    listed: given(settings.hosts, it => it !== null ? has(it, target) : null),
+    actions,
+    elsewhere: meets(settings.plugs, without(names, setOf<string>([target]))),
+    unfences: settings.provides === 'unfencing',
+  })
+}
+
+/** Whether an action only asks if the device knows the target. (spec/cluster/fence-devices.mu:32) */
+export function isQuery(action: string): boolean {
+  return action === 'list' || action === 'status'
+}
+
+/**
+ * The agent's name for an action. Any unknown value of `stonith-action` means a reboot.
+ * (spec/cluster/fence-devices.mu:35)
+ */
+export function agentActionOf(action: string): string {
+  return among<string>(action, 'off', 'on') || isQuery(action) ? action : action === 'poweroff' ? 'off' : 'reboot'
+}
+
+/**
+ * An agent that cannot reboot switches the node off. `canReboot` is `None` if its metadata could not be read.
+ * (spec/cluster/fence-devices.mu:39)
+ */
+export function supportedAction(action: string, canReboot: boolean | null): string {
+  return action === 'reboot' && canReboot === false ? 'off' : action
+}
+
+/**
+ * The delay before a node is fenced: `pcmk_delay_base`, extended at random up to `pcmk_delay_max`. It keeps two nodes from fencing each
+ * other at the same time. (spec/cluster/fence-devices.mu:47)
+ */
+export function delayRange(action: string, base: number | null, maximum: number | null): DelayRange {
+  const least2 = base ?? 0
+  const most = maximum ?? 0
+  if (action === 'on' || isQuery(action)) {
+    return DelayRange$({ least: 0, most: 0 })
+  }
+  if (most > least2) {
+    return DelayRange$({ least: least2, most })
+  }
+  const fixed: number = most > 0 ? most : least2
+  return DelayRange$({ least: fixed, most: fixed })
+}
+
+/**
+ * Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
+ * (spec/cluster/fence-devices.mu:57)
+ */
+export function isSuccessfulExit(action: string, code: number): boolean {
+  return code === 0 || action === 'status' && code === 2
+}
+
+/**
+ * Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
+ * (spec/cluster/fence-devices.mu:63)
+ */
+export function mayRetry(attempt: number, attempts: number | null, elapsed: number, timeout: number): boolean {
+  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '64:45') < int(7 * timeout, '64:60')
+}

@@ -1,0 +1,61 @@
+/// The agent and parameters with which a resource is active, and which calls must use them.
+///
+/// The parameters may be secret, so the runtime holds the records: one in memory, and one on disk for the node's next incarnation, which
+/// probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `cluster/outcomes`.
+
+use cluster/outcomes: Job, isProbe
+
+/// `Remember` makes this call the resource's record.
+type RecordChange = Remember | Forget | Keep
+
+fn succeeded(status: int, code: int): bool = status == 0 and code == 0
+
+/// Whether a monitor has found the resource running or promoted, possibly degraded.
+fn foundActive(status: int, code: int): bool = status == 0 and (code == 0 or code == 8 or code == 190 or code == 191)
+
+/// Whether a task may leave the resource active with the parameters of its call, even if it fails.
+fn activates(task: text): bool = task == "start" or task == "migrate_from"
+
+fn isSuccessfulReload(task: text, status: int, code: int): bool = task == "reload-agent" and succeeded(status, code)
+
+/// The change of the record in memory after a call. A failed probe leaves open whether the resource is active, unless the agent is missing.
+fn activeRecordAfter(task: text, interval: int, status: int, code: int, isRecorded: bool): RecordChange {
+  let mayBeActive = foundActive(status, code) or not isRecorded and status != 7 and code != 7
+  if activates(task) or isSuccessfulReload(task, status, code) or task == "monitor" and interval == 0 and mayBeActive {
+    return Remember
+  }
+  return if task == "stop" and succeeded(status, code) then Forget else Keep
+}
+
+/// Fence devices do not outlive the daemon, and recurring operations change nothing.
+fn affectsInheritance(job: Job): bool = job.class != "stonith" and job.interval <= 0
+
+/// The change of the record on disk before a call, since the daemon may die while the agent runs.
+fn inheritedRecordBefore(job: Job): RecordChange =
+  if affectsInheritance(job) and activates(job.task) then Remember else Keep
+
+/// The change of the record on disk after a call.
+fn inheritedRecordAfter(job: Job, status: int, code: int, isRecorded: bool): RecordChange =
+  if not affectsInheritance(job) then Keep
+  else if isProbe(job) and foundActive(status, code) and not isRecorded or isSuccessfulReload(job.task, status, code)
+    then Remember
+  else if isProbe(job) and status == 0 and code == 7 or job.task == "stop" and succeeded(status, code) then Forget
+  else Keep
+
+/// The probe by which the next incarnation looks for the job's resource.
+fn inheritedProbe(job: Job): Job = job with { task: "monitor", expected: 7 }
+
+/// Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
+/// demote and stop the resource.
+fn usesRecordedCall(job: Job, class: text, provider: text, type: text): bool =
+  job.task == "stop"
+    or (job.task == "demote" or job.task == "notify")
+      and (job.class != class or job.provider != provider or job.type != type)
+
+/// The parameters of such a job: the `recorded` ones, even if the CIB has changed. Of the `configured` ones, only those count that the
+/// operation itself sets, and which therefore differ from the resource's.
+fn recordedParameters(
+  recorded: map<text, text>,
+  configured: map<text, text>,
+  ofResource: map<text, text>
+): map<text, text> = recorded + { name: value for name, value in configured where get(ofResource, name) != Some(value) }

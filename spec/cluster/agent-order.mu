@@ -1,0 +1,32 @@
+/// When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
+/// earlier incarnation has left running. These functions decide the exceptions, and how many actions of different resources begin at once.
+
+/// Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
+/// the stop that recovers from it.
+fn cancelsMonitors(task: text): bool = task == "stop" or task == "demote"
+
+/// Stops and demotions may have a deadline, and they wait for notifications.
+fn isUrgent(task: text): bool = cancelsMonitors(task) or task == "notify"
+
+/// A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
+/// has a few slots, and an action releases its slot when it ends or after `slotTime`.
+type Lane = Starts | Probes | Stops | Monitors
+
+fn laneOf(task: text, interval: int): Lane =
+  if task == "monitor" then if interval > 0 then Monitors else Probes else if isUrgent(task) then Stops else Starts
+
+fn slotsPerLane(cores: int): int = 2 * cores
+
+fn slotTime(lane: Lane): duration = match lane {
+  Starts => 2s
+  Probes => 500ms
+  Stops => 100ms
+  Monitors => 50ms
+}
+
+/// The treatment of an agent that an earlier incarnation has started.
+type OrphanTreatment = Ended | Await | Kill
+
+/// An orphan may run until its timeout, since an interrupted start can still bring up a daemon. `timeLeft` is in milliseconds.
+fn orphanTreatment(isRunning: bool, timeLeft: int): OrphanTreatment =
+  if not isRunning then Ended else if timeLeft > 0 then Await else Kill

@@ -1,0 +1,64 @@
+/// Single calls of a fence device: which device fits a target, which action its agent gets, and its delay, retries and success.
+/// `cluster/fence-levels` decides which calls are made. Times are in milliseconds.
+
+use cluster/fence-levels: Device
+
+/// A device's parameters, with node names and `check` in lower case.
+///
+/// - `check`: `pcmk_host_check`.
+/// - `hosts`: the nodes of `pcmk_host_list` and `pcmk_host_map`; `None` if neither is set.
+/// - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
+/// - `provides`: the meta-attribute of that name.
+type DeviceSettings = { name: text, check: text?, hosts: set<text>?, plugs: set<text>, provides: text? }
+
+/// Whether the agent's metadata decides how the device is checked (see `checkOf`).
+fn needsMetadata(settings: DeviceSettings): bool = settings.check == None and settings.hosts == None
+
+/// Describes a device for one target. `names` are those of all nodes, and `actions` those in the agent's metadata.
+fn deviceFor(settings: DeviceSettings, target: text, names: set<text>, actions: set<text>?): Device =
+  Device(
+    name: settings.name,
+    check: settings.check,
+    listed: match settings.hosts {
+      Some(hosts) => Some(target in hosts)
+      None => None
+    },
+    actions: actions,
+    elsewhere: settings.plugs meets names - { target },
+    unfences: settings.provides == Some("unfencing")
+  )
+
+/// Whether an action only asks if the device knows the target.
+fn isQuery(action: text): bool = action == "list" or action == "status"
+
+/// The agent's name for an action. Any unknown value of `stonith-action` means a reboot.
+fn agentActionOf(action: text): text =
+  if action in { "off", "on" } or isQuery(action) then action else if action == "poweroff" then "off" else "reboot"
+
+/// An agent that cannot reboot switches the node off. `canReboot` is `None` if its metadata could not be read.
+fn supportedAction(action: text, canReboot: bool?): text =
+  if action == "reboot" and canReboot == Some(false) then "off" else action
+
+/// The runtime draws the delay from this range.
+type DelayRange = { least: int, most: int }
+
+/// The delay before a node is fenced: `pcmk_delay_base`, extended at random up to `pcmk_delay_max`. It keeps two nodes from fencing each
+/// other at the same time.
+fn delayRange(action: text, base: int?, maximum: int?): DelayRange {
+  let least = base ?? 0
+  let most = maximum ?? 0
+  if action == "on" or isQuery(action) { return DelayRange(least: 0, most: 0) }
+  if most > least { return DelayRange(least: least, most: most) }
+  let fixed = if most > 0 then most else least
+  return DelayRange(least: fixed, most: fixed)
+}
+
+/// Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
+fn isSuccessfulExit(action: text, code: int): bool = code == 0 or action == "status" and code == 2
+
+const defaultAttempts: int = 2
+const retryDelay: duration = 1s
+
+/// Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
+fn mayRetry(attempt: int, attempts: int?, elapsed: int, timeout: int): bool =
+  attempt < attempts ?? defaultAttempts and 10 * elapsed < 7 * timeout
