@@ -42,13 +42,13 @@ export const OrphanTreatmentShape: EnumShape = {
  * Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
  * the stop that recovers from it. (spec/cluster/agent-order.mu:6)
  */
-export function cancelsMonitors(task: string): boolean {
+export function interruptsMonitors(task: string): boolean {
   return task === 'stop' || task === 'demote'
 }
 
 /** Stops and demotions may have a deadline, and they wait for notifications. (spec/cluster/agent-order.mu:9) */
 export function isUrgent(task: string): boolean {
-  return cancelsMonitors(task) || task === 'notify'
+  return interruptsMonitors(task) || task === 'notify'
 }
 
 /** spec/cluster/agent-order.mu:15 */

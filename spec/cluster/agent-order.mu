@@ -3,10 +3,10 @@
 
 /// Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
 /// the stop that recovers from it.
-fn cancelsMonitors(task: text): bool = task == "stop" or task == "demote"
+fn interruptsMonitors(task: text): bool = task == "stop" or task == "demote"
 
 /// Stops and demotions may have a deadline, and they wait for notifications.
-fn isUrgent(task: text): bool = cancelsMonitors(task) or task == "notify"
+fn isUrgent(task: text): bool = interruptsMonitors(task) or task == "notify"
 
 /// A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
 /// has a few slots, and an action releases its slot when it ends or after `slotTime`.

@@ -160,7 +160,7 @@ type ControllerMessage as "CibWord" =
   | ConnectionChanges as "Connects"(ring: Ring, gained: set<Node>, broken: set<Node>)
   // A report from a satellite, forwarded by its parent.
   | RelayedReport as "Relays"(satellite: Node, session as "tenure": RemoteSession, report as "account": RemoteReport)
-  // The sender has stored the latest configuration, and which satellites have returned.
+  // The sender has stored which satellites have returned, and the latest configuration unless its disk has no space for that.
   | StoredAck as "Noted"(ring: Ring)
   // Transitions resume without the satellites that are still in their grace period.
   | ResumeWithoutSatellites as "GoesOn"(ring: Ring)

@@ -1,4 +1,4 @@
-import { cancelsMonitors, laneOf, slotsPerLane, slotTime } from '../../../gen/cluster/agent-order.ts'
+import { interruptsMonitors, laneOf, slotsPerLane, slotTime } from '../../../gen/cluster/agent-order.ts'
 import type { Clock } from '../host/clock.ts'
 import { cancelled } from './agents/action-queue.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
@@ -80,7 +80,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
   return {
     run: (operation, delay) =>
       new Promise(resolve => {
-        if (cancelsMonitors(operation.task))
+        if (interruptsMonitors(operation.task))
           for (const monitor of waitingOf(operation.resource).filter(one => one.operation.interval > 0)) {
             withdraw(monitor)
             monitor.resolve(cancelled)

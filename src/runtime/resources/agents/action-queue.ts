@@ -1,4 +1,4 @@
-import { cancelsMonitors } from '../../../../gen/cluster/agent-order.ts'
+import { interruptsMonitors } from '../../../../gen/cluster/agent-order.ts'
 import type { Clock } from '../../host/clock.ts'
 import { type ActionResult, codes, statuses } from './operation.ts'
 import type { AgentSystem, RunControl } from './program.ts'
@@ -51,7 +51,7 @@ export function createActionQueue(system: AgentSystem = realAgents): ActionQueue
     if (closed) return Promise.resolve(cancelled)
     const { resource, queue = resource, task, interval, timeout } = request
     const before = waiting.get(queue) ?? []
-    if (cancelsMonitors(task)) for (const action of before) if (action.recurring) action.cancel()
+    if (interruptsMonitors(task)) for (const action of before) if (action.recurring) action.cancel()
     const cancellation = new AbortController()
     const held: Promise<unknown>[] = before.map(action => action.gone)
 
