@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'e08e0ed2b63fe54316d84364bb4c1a914f510210ecdbdfb53df85c02c4f75647',
+  hash: 'c41518d9315cf5e6da176728352d3aecfdb3c91214bb98dc7266413d8ed220f7',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -2974,7 +2974,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '21ba38107174338187e1b541bdd255bec4e78dc23458d9a2da9ad97d68e96de6',
+  hash: '7959a6082109d85ff5575a453f90187276ed7edfd3f2bcd5cfae5716bd4b428d',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

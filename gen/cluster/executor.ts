@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'a4fc8d2a0dec89e0dd44ebd961cf215ad0f9be46c0fa3912c618d9945c13aea9',
+  hash: 'd2087f5acb7ebc1f2f568b59e8d58507a581039a06df8e0c8cadb3ad192d8ecb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'f892bf08542111259a710ee53da2e87a1b6adb301a28a030856ecedee9b8619f',
+  hash: '69061f532e91e0156abe4cf33ca0cf5cf658b877f34d513a61adbd85af1f795e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '40d159bb9df6ab9be3c458ca4334915727a0978e59b0ad6009483d6762436816',
+  hash: '2d99fc4cc5e4069dd72ac0986b090dbf9ab057486cfd90fb3654780a9032d64c',
   config: settings.fields,
   phases: [],
   state: rules.state,

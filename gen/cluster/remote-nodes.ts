@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'd597357782f5d24e5dbcdf1438a48c744999afeedccfe103189f6fda21be64f7',
+  hash: '4ce653ce054083aa188739ce5cba2e628943d8267409d0514081ca75fca66b82',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '636ee5985feebd5963cf2761a34e9667c0f615bb5a633989f4e2f58022166ada',
+  hash: '444bfe54e977853ff6993485d4866cb10b3da972767a76aef9a552a2ad430904',
   config: settings.fields,
   phases: [],
   state: rules.state,

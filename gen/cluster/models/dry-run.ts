@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '38d058e4e1b12c9de903cd93f4fd76714ec5597ec5b805ee8ec43d39048f67b3',
+  hash: '7cc6b4d3f3994596d3f4b6c01608a5880298779c72c165b8efcb576bd321587f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '5fdc2de779c8bfcb3553b51dc94b989060e6e2e672339dfd3e5e29199119966e',
+  hash: 'ce6a90b615e92abeaa640aeaf77928f4482bb3e4b79e1afa2c80b77df1939cb3',
   config: settings.fields,
   phases: [],
   state: rules.state,

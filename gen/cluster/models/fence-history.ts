@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'e5b152613da1ac73253f8b6a05efd4a286a5549ddce8969a9a0bbeb0aafd06c7',
+  hash: '8973109361fd4ecbd73a1d8a2328ef54be6bd5f9bcb0c44943bfa3e18e36bb1d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '0a1c48e6d5d013a924f400a9c373c89cf70858e4af92e03690ca6bebc0d8653b',
+  hash: '1aaddb00fb6955cad51b15fcc899e532fc117b2f301de9567e3db291d5f0a638',
   config: settings.fields,
   phases: [],
   state: rules.state,

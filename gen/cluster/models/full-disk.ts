@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '4232186a3b0deaa7956b2c725e1c1f9a24f74499b133c87555de57a05f88ea4b',
+  hash: '398e5769c3525ec285c0c767bd9e5efbb74d0f74c842383c07d96d6c4aa4a3e3',
   config: settings.fields,
   phases: [],
   state: rules.state,

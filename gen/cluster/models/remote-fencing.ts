@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'bac9849832e649a675fd90a35752140ae164267376a26cd45c1f0845e56a60cd',
+  hash: 'ddcdf1684fb7dd043bf53ed8706ec7e04b9b988b0d1a76bb2c23b2d98773d003',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '1369eba7865ce6a9198457eb5148db4d04d71ab1382b66fe90daeac9251a098c',
+  hash: 'e471c8e587c7eb2a253fcb1602eca8c4c8e02b8d495f5a4221817cd2bac400ee',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'ebd1f0d216b160a29aff40eb86ff63fc4b40fcff6cffae3334374bbfecd21ccd',
+  hash: 'fcdb783aaa9a55fe1f61e7246befe612229eae9603d8447d49df1e77f75b8eb7',
   config: settings.fields,
   phases: [],
   state: rules.state,

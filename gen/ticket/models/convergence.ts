@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '0aa6f90eca931aed346e5c6f44587758bce297905c54bb7f80373c4d1e97345a',
+  hash: 'acb05f9e13580f40b5c33763584dca8041870e239a8c36150d110c5301a40bb4',
   config: settings.fields,
   phases: [],
   state: rules.state,

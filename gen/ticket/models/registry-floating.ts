@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'afe28ed5b588163e417616de898205534efb90bddbbd30a299b68b5b33c034a7',
+  hash: '469dcd2cfd4b25f45984889f53199f986b76e483a3597e6769298460a3768836',
   config: settings.fields,
   phases: [],
   state: rules.state,
