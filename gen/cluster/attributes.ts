@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'ef99eb603b47e0468a9f9712bf86e062acdd66ecbb667ea0ef0ecbdd0290e648',
+  hash: 'f1ec47b3239923d8f0f7a9ef42e2cc049ed010eb44ea680327c51335e5ef7aa1',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -2979,7 +2979,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '8ec6e8c1be82fd125bf58636441c118375a5de7b31f7091d880a12d1f237f67d',
+  hash: '211b309706a0c1bade022e43506d6e3c04819cf5c9681e9073a0a67ccd121bef',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'af8e3e3e9f6a00bb0d03441c40ba61713981d7cfba755ad0034307c00069ccc0',
+  hash: 'f299f6d11c959bb1aa41adcb90a8ed502321b0da458e5b00375aef17f0a67440',
   config: settings.fields,
   phases: [],
   state: rules.state,

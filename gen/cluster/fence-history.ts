@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '9a6cee83cc8a909ca77cea51bba3792c21050f8468d02677a937ca039aa9da81',
+  hash: '9d5c3d58f3c16cb420ce1770eb7563fca3ade8e48ec4eaebf37e7582872e74ad',
   config: settings.fields,
   phases: [],
   state: rules.state,

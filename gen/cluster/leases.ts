@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '607106f3201ef8607f827af12b7cf1533e0519a55eb897181e977a40376bc6cc',
+  hash: 'cbc8f1b93faef0cd678cb1fd943b90dc4fe484a4bc4437f5a4b8eaeb63711986',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '607a6c110aefcdea5bf22a1adf4821719e4487f8fedb22706938208fba77c19c',
+  hash: '0309f230f312d03bb6b32a37e71d794263c95a2005203b40872eb5927f95177b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

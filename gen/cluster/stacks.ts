@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '9a363c4aab6615abbb0fbff040cdd58535d9f24fc43f3f22ee5b259da65ee2dd',
+  hash: 'c8bedacb89c854065aa495b773760e7b5b6b9cd40bd2eab6f3a2925586bfd8b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

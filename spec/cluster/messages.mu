@@ -116,6 +116,15 @@ type ControllerMessage as "CibWord" =
   | RequestSubmitted as "Asked"(id: int, order: ClusterRequest, base: int)
   // The sender has applied and stored request `id` of node `asker`.
   | Applied(asker: Node, id: int)
+  // Full disks (`cluster/replication/storage`).
+  // The sender has applied that request, and has no space to store the resulting configuration.
+  | NotStored(ring: Ring, asker: Node, id: int)
+  // Whether the sender's disk is full. It is sent when that changes, and on a new ring if the disk is full.
+  | DiskReport(ring: Ring, full: bool)
+  // Asks whether each member could store the sender's edit `id`.
+  | SpaceWanted(ring: Ring, id: int, bytes: int)
+  // The answer to `SpaceWanted`.
+  | SpaceReport(ring: Ring, asker: Node, id: int, enough: bool)
   // The node list in the sender's corosync.conf (see `cluster/nodelist`).
   | NodelistReport as "Lists"(snapshot: Snapshot)
   // Tickets (`cluster/leases`).
@@ -151,7 +160,7 @@ type ControllerMessage as "CibWord" =
   | ConnectionChanges as "Connects"(ring: Ring, gained: set<Node>, broken: set<Node>)
   // A report from a satellite, forwarded by its parent.
   | RelayedReport as "Relays"(satellite: Node, session as "tenure": RemoteSession, report as "account": RemoteReport)
-  // The sender has stored the latest configuration, and which satellites have returned.
+  // The sender has stored which satellites have returned, and the latest configuration unless its disk has no space for that.
   | StoredAck as "Noted"(ring: Ring)
   // Transitions resume without the satellites that are still in their grace period.
   | ResumeWithoutSatellites as "GoesOn"(ring: Ring)

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '6fb92f87f3666e95232962572ba3effc12034dcf26d666fb0428d1cb511d28d3',
+  hash: 'f99c14c69b0d363fda599fd7878fcba52892ddb0a3cba09e026ee7f03ac0dcca',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '115bb766414a36ee248e920d9dddc0772c66cefb33b034f58d35d1d204837cff',
+  hash: '6fac09c141cfd5b20cc4c3068809ba50cad496f11cf7db4f9425562b65c68d14',
   config: settings.fields,
   phases: [],
   state: rules.state,

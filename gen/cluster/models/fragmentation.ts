@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '9b4178d190a955221712191ce5ac64fb758d261ae45e1d0091b7d0503409e58d',
+  hash: 'bea2b9c539c80c8f6a8f8459b322710b8f91df867fe9b9d1cf70e0420b40be35',
   config: settings.fields,
   phases: [],
   state: rules.state,

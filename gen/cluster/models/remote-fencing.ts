@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '706c3686d1d2e96812f4880ac2a9c75873cc874873a7a494192fa6318d809a03',
+  hash: '5447c7da4fdc7697c374fdb13d1d4c7d6d0f5b653e64ca1462cbfda0b48f9c8a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '1a50c173fc952c510f1fb8a5428575b596aab1a71dca6d9340c727950bad5a78',
+  hash: '17492a6c0f4a7f768905f0e377d5655996844e784b57124e2afca75faaaf46e7',
   config: settings.fields,
   phases: [],
   state: rules.state,

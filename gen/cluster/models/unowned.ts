@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '6e0a1bfb266338a207f4652be8e0a52bbe96b6b14901331bed9bbdf0058cfbe1',
+  hash: '4406d0cc58017a38004ccb4b5ecda61ff068eb7ee7a71ffcb53c137c3e413c30',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '643c9bcabcb4a9cdc2a9128ba5b76d3a0eccb75f3bad61b287db2ffc00abbae1',
+  hash: 'd41cd11468083e21356283d7510c297d0f2cc2ceec99931e6e2f18cd4cc7c156',
   config: settings.fields,
   phases: [],
   state: rules.state,

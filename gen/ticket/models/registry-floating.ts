@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '89705cc6d4595691e02402c72f49c5c17855256777ea2abe4543ee6ea392403b',
+  hash: '4dca7a32b88df6c93f207542151ecf16857b8ca792895cd22b787ead4dc5f14a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,5 +1,6 @@
+import { responseToDamage } from '../../../gen/cluster/stored-state.ts'
 import type { Status } from '../control/event-log.ts'
-import { type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
+import { type Daemon, type DaemonOptions, largeReserveBytes, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
 import { realSystem } from '../daemon/system.ts'
 import type { Request } from '../protocol/request.ts'
@@ -66,7 +67,14 @@ export async function startLive(given: LiveOptions): Promise<Live> {
     if (parent) daemon.serve([{ close: parent.links.close }])
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
-      ...(options.members && { adapt: withCurrentCib, onDamage: text => log('state', text) }),
+      ...(responseToDamage(options.members !== undefined) === 'RejoinWithoutState' && {
+        onDamage: text => log('state', text),
+      }),
+      ...(options.members && {
+        adapt: withCurrentCib,
+        reserveBytes: largeReserveBytes,
+        deferrable: 'CibStore',
+      }),
     })
     peers = createPeers({ names: new Map(), members: [], ...options }, transport, host)
     const ring = service.ringNode({ node, daemon, host, transport, peers, parent }, options)
