@@ -14,6 +14,8 @@
 ///   restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
 /// - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
 /// - An acknowledged change survives while one disk that stored it does.
+/// - A change that adds a node or a satellite is on the disks of a quorum before all members restart. Only full disks can prevent that,
+///   and the change is then not acknowledged (see `cluster/replication/storage`).
 
 use totem/types: Ring
 use cluster/revisions: Revision

@@ -4,7 +4,7 @@ use cluster/properties: ChangesKept
 use cluster/replication: Replicator, CibLoaded, SaveCib
 use cluster/replication/storage: DiskChanged, CheckSpace, SpaceChecked, CheckStored, StoredChecked
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part
-use cluster/models/edits: Writer, Write, Verdict
+use cluster/models/edits: Writer, Write
 
 signal Fill
 

@@ -39,7 +39,8 @@ mutant DampeningNotResumed of Attributes on AttributeDampened {
 
 /// An agent's write of an attribute waits for the new ring.
 mutant WriteWaitsForRing of Attributes on ScoreDuringReform {
-  change `emit AttributeUpdated(id, result: result)` to `if phase == Sharing { emit AttributeUpdated(id, result: result) }`
+  change `emit AttributeUpdated(id, result: result)` to `if phase == Sharing {
+    emit AttributeUpdated(id, result: result) }`
   caught by answeredAtOnce
 }
 

@@ -152,7 +152,8 @@ mutant ActsBeforeProbes of Controller on CleanupOfClone {
 
 /// A monitor that succeeds again after a failure is not reported.
 mutant MissesRecovery of Controller on StartedByHand {
-  change `mustRecord(own, job, ending)` to `mustRecord(own, job, ending) and (failed(job, ending) or own.failures == [])`
+  change `mustRecord(own, job, ending)` to `mustRecord(own, job, ending)
+    and (failed(job, ending) or own.failures == [])`
   caught by noNeedlessStop
 }
 
@@ -164,7 +165,8 @@ mutant RestartsAfterChangeBack of Executor on ChangedBack {
 
 /// A pending operation replaces the last action, so a satellite that is lost during its last stop seems to run nothing.
 mutant PendingStopHidesResource of Controller on RemoteDiesLeaving {
-  change `withPending(hostHistory(h), job, route)` to `withPending(withoutHistory(hostHistory(h), job.name), job, route)`
+  change `withPending(hostHistory(h), job, route)` to `withPending(
+    withoutHistory(hostHistory(h), job.name), job, route)`
   caught by once
 }
 
