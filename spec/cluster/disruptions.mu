@@ -8,18 +8,20 @@
 /// - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
 ///   fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
 /// - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
+///   It is also repeated if the target rejoins meanwhile and the cluster uses unfencing, which may have undone the call.
 /// - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
 /// - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
 /// - A dry run is made when the cluster is idle, nothing else changes meanwhile, and agents set no new promotion scores or attributes.
+/// - A dry run does not read the agents' metadata, so it predicts a restart where an agent can reload. Such a change is not compared.
 
 use totem/types: Regular
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/scheduler: Transition
 use policy/values: merged, emptyContext, textValue
-use cluster/fencer: CallFenceAgent, FenceAgentResult, QueryTopology
-use cluster/messages: Cluster, Execute, FencingOrdered, Planned, SequenceNumber
+use cluster/fencer: CallFenceAgent, FenceAgentResult, FencingWanted, QueryTopology
+use cluster/messages: Cluster, Execute, FencingOrdered, ParametersCompared, Planned, SequenceNumber
 use cluster/outcomes: Instance, Job, nodeHistoryOf, runs, sorted
 use cluster/peers: activeIn, isClean, isOnline, withNodeHistory
 use cluster/properties: PoweredOff
@@ -194,6 +196,8 @@ monitor NoNeedlessDisruption {
     rebooted: set<Node> = {}
     /// For each fencer, the targets of its calls of devices. The value is false if the target was lost again since the call.
     calls: map<Node, map<Node, bool>> = {}
+    /// The nodes whose latest request is for unfencing.
+    unfencing: set<Node> = {}
   }
 
   on ConditionChanged(machine, instance, condition) at node {
@@ -254,8 +258,12 @@ monitor NoNeedlessDisruption {
     rebooted := {}
   }
   on FencingOrdered(node: target) at node { suspect({ target }) }
+  on FencingWanted(node: target, request) at node {
+    unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }
+  }
   /// An attempt begins with this query.
   on QueryTopology(node: target) at node {
+    when target not in unfencing else "unfencing disturbs nothing"
     let rightly = node in reviews and target in reviews[node].rightlyFenced
     assert noNeedlessFencing: rightly or target in suspects + rebooted
     assert fencedOnce: rightly or target not in rebooted
@@ -281,6 +289,8 @@ fn changesRole(task: text): bool = task in { "start", "stop", "promote", "demote
 
 /// A dry run has predicted these actions, and the change is about to be made.
 signal Predicted(actions: set<RoleChange>)
+/// Something else than the change has happened: a fault, another command, or a new promotion score.
+signal Interfered
 /// The cluster is idle again after the change.
 signal ChangeCompleted
 
@@ -296,13 +306,19 @@ monitor DryRunHolds {
   }
   /// A fault ends the comparison.
   on ContactLost at node { forget() }
+  on Interfered at node { forget() }
+  on ParametersCompared(change) at node {
+    if change == Reloadable { forget() }
+  }
   on ConditionChanged(condition) at node {
     if condition == None { forget() }
   }
   on Execute(job) at node {
     when predicted is Some(actions) and changesRole(job.task) else "no dry run covers the action"
     let action = RoleChange(node: node, resource: job.name, task: job.task)
-    assert onlyAsPredicted: action in actions
+    // The stop of a deleted clone begins with a demotion on every node, also of unpromoted instances.
+    let precedesStop = job.task == "demote" and action with { task: "stop" } in actions
+    assert onlyAsPredicted: action in actions or precedesStop
     outstanding := outstanding - { action }
   }
   on ChangeCompleted at node {

@@ -40,6 +40,7 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
       ...(idle ? [] : [`not idle: ${busy.map(one => one.name).join(' ') || 'a command has no answer'}`]),
     ].join('; ')
   })
+  if (world.faults.size === 0) operator.checkMarks()
   for (const site of sites)
     for (const machine of [...site.machines, ...site.remotes])
       checkChanges(world, operator, machine, oracle.quorumsIntersect(site))
@@ -61,6 +62,8 @@ function isIdle(world: World, machine: Machine, checked: boolean): boolean {
   const { units, processes, agents, busyAt } = machine
   // A fencing that fails halfway may leave the machine off until the repair.
   if (!checked && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
+  // A node that cannot fence itself for lack of quorum makes each node that joins it do so.
+  if (!checked && machine.site?.noQuorumPolicy === 'suicide') return true
   if (units.some(unit => !keptDown(world, machine, unit) && !isRunning(machine, unit))) return false
   if (!checked || !isRunning(machine, 'node')) return true
   if (processes.get('node')?.terminating || world.clock.now() - busyAt < quietTime) return false
