@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'c41518d9315cf5e6da176728352d3aecfdb3c91214bb98dc7266413d8ed220f7',
+  hash: 'f1ec47b3239923d8f0f7a9ef42e2cc049ed010eb44ea680327c51335e5ef7aa1',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

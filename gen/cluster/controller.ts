@@ -186,6 +186,7 @@ import {
   isMonitorEntry,
   isProbe,
   jobFor,
+  mayRun,
   mustRecord,
   nodeHistoryOf,
   outcomesOf,
@@ -249,6 +250,8 @@ import {
   mayRunWithoutTicket,
   underDeadman,
   urgentSteps,
+  withoutStartupFencing,
+  withoutTicket,
 } from '../cluster/ticket-loss.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
@@ -743,13 +746,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:182 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(153, probes)
+  state.inherited = x.wrote(156, probes)
 }
 
 /** spec/cluster/controller.mu:183 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(154, alter(state.replica, { cluster }))
+  state.replica = x.wrote(157, alter(state.replica, { cluster }))
 }
 
 /**
@@ -759,15 +762,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(155, emptySet<NodeId>())
+  state.members = x.wrote(158, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(156, installed)
-  state.members = x.wrote(157, all)
+  state.ring = x.wrote(159, installed)
+  state.members = x.wrote(160, all)
 }
 
 /**
@@ -778,11 +781,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    158,
+    161,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(159, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(162, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -795,9 +798,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(160, now !== state.quorate)) return x.refuse(160) // the value is unchanged
-  state.quorate = x.wrote(161, now)
-  if (x.asked(162, has(keysOf(state.reports), self))) {
+  if (!x.asked(163, now !== state.quorate)) return x.refuse(163) // the value is unchanged
+  state.quorate = x.wrote(164, now)
+  if (x.asked(165, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -807,9 +810,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    163,
+    166,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(163)
+  )) return x.refuse(166)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -822,12 +825,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(164, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(165, put(state.reports, from2, report))
-        if (x.asked(166, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(167, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(168, put(state.reports, from2, report))
+        if (x.asked(169, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(167, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(170, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -835,16 +838,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(168, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(169, union(state.doubts, resources))
+      if (x.asked(171, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(172, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(170, has(keysOf(state.reports), from2))) {
+      if (x.asked(173, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          171,
+          174,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '196:53'), { quorate: now })),
         )
         break matched
@@ -852,9 +855,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(172, has(keysOf(state.reports), from2))) {
+      if (x.asked(175, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          173,
+          176,
           put(
             state.reports,
             from2,
@@ -868,9 +871,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(174, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(177, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          175,
+          178,
           put(
             state.reports,
             from2,
@@ -887,23 +890,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(176, from2 === self)) {
-          state.fenced = x.wrote(177, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(179, from2 === self)) {
+          state.fenced = x.wrote(180, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(178, same(theirs3, state.ring))) {
+      if (x.asked(181, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(179, same(theirs4, state.ring))) {
-        if (x.asked(180, fencer === self)) {
+      if (x.asked(182, same(theirs4, state.ring))) {
+        if (x.asked(183, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -911,7 +914,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(181, has(keysOf(state.reports), from2))) {
+      if (x.asked(184, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -942,14 +945,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(182, done2)) {
+      if (x.asked(185, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(183, done3)) {
+      if (x.asked(186, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -961,9 +964,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(184, has(keysOf(state.reports), from2))) {
+      if (x.asked(187, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          185,
+          188,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '224:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -972,15 +975,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(186, same(theirs, state.ring))) {
+      if (x.asked(189, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(187, same(theirs2, state.ring))) {
-        if (x.asked(188, fencer === self)) {
+      if (x.asked(190, same(theirs2, state.ring))) {
+        if (x.asked(191, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -988,7 +991,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(189, has(keysOf(state.reports), from2))) {
+      if (x.asked(192, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -996,19 +999,19 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       state.replica = x.wrote(
-        190,
+        193,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(191, size(state.index.flying) === 0)) {
+      if (x.asked(194, size(state.index.flying) === 0)) {
         abortTransition(x, 'time has advanced, so failures may have expired')
       }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(192, false)
-      state.fresh = x.wrote(193, false)
+      state.waits = x.wrote(195, false)
+      state.fresh = x.wrote(196, false)
       break matched
     }
     {
@@ -1026,8 +1029,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(194, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(194)
-  state.own = x.wrote(195, afterResult(x, state.own, job, ending))
+  if (!x.asked(197, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(197)
+  state.own = x.wrote(198, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1037,32 +1040,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(196, done2 && action !== 'on')) {
-    state.fenced = x.wrote(197, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(199, done2 && action !== 'on')) {
+    state.fenced = x.wrote(200, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(198, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(201, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(199, has(state.rebooting, node) && has(state.members, node))) return x.refuse(199)
+  if (!x.asked(202, has(state.rebooting, node) && has(state.members, node))) return x.refuse(202)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(200, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(203, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(201, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(204, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1072,7 +1075,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(202)
+  if (!x.asked(205, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(205)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1096,7 +1099,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(203, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(206, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1107,14 +1110,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(204, !has(online(x), node2))) {
+      if (x.asked(207, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(205, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(208, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1134,7 +1137,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(206, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(209, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1142,16 +1145,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:74 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(207, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(210, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    208,
+    211,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(209, state.phase === 'Acting')) {
+  if (x.asked(212, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1159,10 +1162,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:80 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
-  state.attributes = x.wrote(211, written)
+  if (!x.asked(213, !same(written, state.attributes))) return x.refuse(213) // nothing has changed
+  state.attributes = x.wrote(214, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(212, state.phase === 'Acting')) {
+  if (x.asked(215, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1172,14 +1175,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(213, state.phase === 'Acting')) return x.refuse(213)
+  if (!x.asked(216, state.phase === 'Acting')) return x.refuse(216)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:92:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        214,
+        217,
         put(
           state.reports,
           n,
@@ -1212,7 +1215,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    215,
+    218,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1233,9 +1236,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(216, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(219, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(217, true)
+  state.held = x.wrote(220, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1246,10 +1249,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(218, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(218)
+  if (!x.asked(221, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(221)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    219,
+    222,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1265,7 +1268,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      220,
+      223,
       hostOf(
         valueAt(
           state.steps,
@@ -1278,7 +1281,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(221, true)
+  state.held = x.wrote(224, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1289,11 +1292,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    222,
+    225,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    223,
+    226,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1317,19 +1320,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(224, state.held || !same(without2, state.unheard))) return x.refuse(224)
-  if (x.asked(225, !same(without2, state.unheard))) {
+  if (!x.asked(227, state.held || !same(without2, state.unheard))) return x.refuse(227)
+  if (x.asked(228, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(226, false)
-  state.unheard = x.wrote(227, without2)
+  state.held = x.wrote(229, false)
+  state.unheard = x.wrote(230, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(228, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(228) // the request is not a shutdown
+  if (!x.asked(231, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(231) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1342,7 +1345,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(229, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(232, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1355,7 +1358,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(230, id === shutdownBarrierId)) return x.refuse(230) // the answer is for the runtime
+  if (!x.asked(233, id === shutdownBarrierId)) return x.refuse(233) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1996,7 +1999,8 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(75, !state.waits)) return // the starting cluster still waits for its nodes
+  // the starting cluster still waits for its nodes
+  if (!x.asked(75, !state.waits || hasLeftoverWithoutTicket(x))) return
   if (x.asked(76, state.stale)) {
     fireUnabortable(x)
   }
@@ -2039,7 +2043,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:75)
+ * (spec/cluster/controller/transition.mu:84)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2054,7 +2058,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:78:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:87:71').begun
       ),
   )) {
     return next
@@ -2062,10 +2066,10 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:87) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:96) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:88:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:97:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(87, isFull(x, h))) {
@@ -2080,23 +2084,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:95) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:104) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:96:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:97:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:105:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:54'))
   for (let turn = 0; x.asked(89, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:97:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:106:5')
     if (x.asked(
       90,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:99:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:108:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:99:41'),
-          'spec/cluster/controller/transition.mu:99:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:108:41'),
+          'spec/cluster/controller/transition.mu:108:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:99:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:108:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2108,14 +2112,14 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:106) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:115) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(92, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       93,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:109:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:118:39')),
     )
     state.steps = x.wrote(94, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -2123,11 +2127,11 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:122)
+ * (spec/cluster/controller/transition.mu:131)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(95, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:123:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:132:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2136,13 +2140,13 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Begins the operations whose results the scheduler needs: comparisons of parameters, and after them the controller's own probes.
- * (spec/cluster/controller/transition.mu:129)
+ * (spec/cluster/controller/transition.mu:138)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
   for (const h2 of indices(cib.nodes).items.filter(
-    h => isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:131:60'))
+    h => isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:140:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h2))
     for (const job of (size(comparisons) !== 0
@@ -2155,7 +2159,7 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:139)
+ * (spec/cluster/controller/transition.mu:148)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -2167,11 +2171,12 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
 /**
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
- * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller/transition.mu:161)
+ * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
+ * (spec/cluster/controller/transition.mu:170)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
-  const urgent = underWay(x)
+  const urgent = underWay(x) || state.waits
   const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
@@ -2180,124 +2185,127 @@ function computeTransition(x: ControllerWork): void {
   const transition = runScheduler(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(canonicalSteps(transition), cib)
   state.steps = x.wrote(99, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
-  if (x.asked(100, size(away) !== 0)) {
-    state.steps = x.wrote(101, independentOf(state.steps, transition.work, away))
+  if (x.asked(100, state.waits)) {
+    state.steps = x.wrote(101, withoutStartupFencing(state.steps, cib))
+  }
+  if (x.asked(102, size(away) !== 0)) {
+    state.steps = x.wrote(103, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(102, !urgent)) {
-    state.steps = x.wrote(103, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(104, !urgent)) {
+    state.steps = x.wrote(105, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(104, urgent || size(state.steps) < count)
+  state.partial = x.wrote(106, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s => s.action)),
     setOf<number>(pairs(state.steps).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
   )
-  if (x.asked(105, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(106, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(107, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(108, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(107, !state.partial)) {
-    state.steps = x.wrote(108, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(109, !state.partial)) {
+    state.steps = x.wrote(110, withReprobes(state.steps, transition.work, state.doubted))
   }
-  state.exposed = x.wrote(109, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(110, indexOf(state.steps))
-  state.due = x.wrote(111, keysOf(state.steps))
-  state.backlog = x.wrote(112, emptyMap<number, List<number>>())
-  state.routes = x.wrote(113, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(114, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(111, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(112, indexOf(state.steps))
+  state.due = x.wrote(113, keysOf(state.steps))
+  state.backlog = x.wrote(114, emptyMap<number, List<number>>())
+  state.routes = x.wrote(115, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(116, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    115,
+    117,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(116, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(117, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:187:10') && !done2)) {
+    state.vacant = x.wrote(118, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(119, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:197:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(118, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(119, true)
+  if (x.asked(120, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(121, true)
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(120, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(121, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(122, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(123, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(122, barredOn(transition.work, h))
+    state.barred = x.wrote(124, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:226)
+ * (spec/cluster/controller/transition.mu:236)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:228:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:238:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(123, has(state.remotes, h))) {
+  if (x.asked(125, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(124, route !== null)) {
-    state.doubted = x.wrote(125, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(126, route !== null)) {
+    state.doubted = x.wrote(127, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(126, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(128, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        127,
+        129,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:237:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:247:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(128, h === place(x))) return // another node runs it
-  state.own = x.wrote(129, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(130, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(130, h === place(x))) return // another node runs it
+  state.own = x.wrote(131, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(132, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:248)
+ * (spec/cluster/controller/transition.mu:258)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:249:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:259:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:251:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:261:59'))
         : false,
   )
-  if (x.asked(131, hostOf(step) === null || unreachable)) {
+  if (x.asked(133, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(132, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(134, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      133,
+      135,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:258:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:268:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(134, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(136, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2310,36 +2318,39 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(135, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(136, withoutMonitor(state.own, job2))
+      if (!x.asked(137, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(138, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(137, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(138, true)
+      if (x.asked(139, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(140, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(139, h3 === place(x))) {
-        state.own = x.wrote(140, withFailuresCleared(state.own, name2))
+      if (x.asked(141, h3 === place(x))) {
+        state.own = x.wrote(142, withFailuresCleared(state.own, name2))
       }
       break matched
     }
     if (it2.kind === 'Forgets') {
       const { host: h4, name: name3 } = it2
+      const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
+      // the history shows the agent with which the resource has to be stopped
+      if (!x.asked(143, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(141, h4 === place(x))) {
-        state.own = x.wrote(142, withoutHistory(state.own, name3))
+      if (x.asked(144, h4 === place(x))) {
+        state.own = x.wrote(145, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(143, state.exposed)) {
-        if (x.asked(144, h5 === place(x))) {
+      if (x.asked(146, state.exposed)) {
+        if (x.asked(147, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2349,23 +2360,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        145,
+        148,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:288:52')),
-                'spec/cluster/controller/transition.mu:288:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:302:52')),
+                'spec/cluster/controller/transition.mu:302:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(146, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(147, true)
+      if (!x.asked(149, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(150, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2380,23 +2391,23 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:301)
+ * (spec/cluster/controller/transition.mu:315)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(148, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(149, true)
+  if (x.asked(151, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(152, true)
   }
   // no monitor is pending
-  if (!x.asked(150, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(153, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(151, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(154, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(152, true)
+          state.partial = x.wrote(155, true)
           break matched
         }
       }
@@ -2505,18 +2516,31 @@ function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster/controller/transition.mu:84 */
+/**
+ * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
+ * (spec/cluster/controller/transition.mu:75)
+ */
+function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
+  const { state } = x
+  const names = withoutTicket(state.replica.cluster.cib)
+  return state.reports.values.some(report => report.unprobed.items.some(job => has(names, job.name))) ||
+    keepKeys(state.replica.cluster.hosts, state.members).values.some(
+      h => activeIn(hostHistory(x, h)).items.some(history => has(names, history.name))
+    )
+}
+
+/** spec/cluster/controller/transition.mu:93 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:114 */
+/** spec/cluster/controller/transition.mu:123 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:118:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:118:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:127:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:127:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -2524,7 +2548,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:146)
+ * (spec/cluster/controller/transition.mu:155)
  */
 function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   const { state } = x
@@ -2535,14 +2559,14 @@ function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<numbe
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:151:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:160:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:152:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:161:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:150:7',
+        'spec/cluster/controller/transition.mu:159:7',
       ),
     })
   }
@@ -2551,7 +2575,7 @@ function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<numbe
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:205)
+ * (spec/cluster/controller/transition.mu:215)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2561,16 +2585,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:209 */
+/** spec/cluster/controller/transition.mu:219 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:211:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:221:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:214:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:224:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2578,7 +2602,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:220)
+ * (spec/cluster/controller/transition.mu:230)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2681,7 +2705,7 @@ const sites: readonly Site[] = [
   /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
   /* 73 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 38, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
   /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 42, column: 8, text: 'remotes != {} and idle()' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 52, column: 10, text: 'not awaitingNodes', reason: 'the starting cluster still waits for its nodes' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 52, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
   /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'aborted' },
   /* 77 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 54, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
   /* 78 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'aborted and not underWay()' },
@@ -2691,152 +2715,155 @@ const sites: readonly Site[] = [
   /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'backlog := {}', field: 'backlog' },
   /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 63, column: 10, text: 'not aborted', reason: 'actions are in flight' },
   /* 84 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 66, column: 11, text: 'next != []' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 77, column: 5, text: 'due := {}', field: 'due' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 87 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 89, column: 21, text: 'isFull(h)' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 89 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 99, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 102, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 108, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 109, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 110, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 123, column: 11, text: 'unblockedLasting() != {}' },
-  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 140, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 141, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 166, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 170, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 8, text: 'away != {}' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 171, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 173, column: 8, text: 'not urgent' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 176, column: 8, text: 'doubted != {}' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 177, column: 8, text: 'not partial' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 177, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 10, text: 'vacant[ticket] and not done' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 44, text: 'partial := true', field: 'partial' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 12, text: 'remotes != {}' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'h in remotes' },
-  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'route != None' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 240, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 256, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 266, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 74, text: 'partial := true', field: 'partial' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 275, column: 12, text: 'Some(h) == place()' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 12, text: 'Some(h) == place()' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 143 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 283, column: 29, text: 'exposed' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 43, text: 'Some(h) == place()' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 288, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 291, column: 9, text: 'released := true', field: 'released' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 42, text: 'partial := true', field: 'partial' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 151 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 307, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'partial := true', field: 'partial' },
-  /* 153 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 154 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 164 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
-  /* 165 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 166 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 167 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
-  /* 168 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
-  /* 169 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 170 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
-  /* 171 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 172 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
-  /* 173 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 174 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
-  /* 175 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 176 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
-  /* 177 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 178 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
-  /* 179 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 180 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
-  /* 181 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
-  /* 182 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
-  /* 183 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
-  /* 184 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
-  /* 185 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 186 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
-  /* 187 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 188 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
-  /* 189 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
-  /* 190 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 191 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
-  /* 192 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 193 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 202 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 86, column: 5, text: 'due := {}', field: 'due' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 87 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 98, column: 21, text: 'isFull(h)' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 98, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 89 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 106, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 108, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 111, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 117, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 132, column: 11, text: 'unblockedLasting() != {}' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 149, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 175, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 8, text: 'awaitingNodes' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 181, column: 8, text: 'away != {}' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 183, column: 8, text: 'not urgent' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'doubted != {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'not partial' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 197, column: 10, text: 'vacant[ticket] and not done' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 199, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 44, text: 'partial := true', field: 'partial' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 12, text: 'remotes != {}' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'h in remotes' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'route != None' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 266, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 282, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 74, text: 'partial := true', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 12, text: 'Some(h) == place()' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 285, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 294, column: 12, text: 'Some(h) == place()' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 146 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 297, column: 29, text: 'exposed' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 43, text: 'Some(h) == place()' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 302, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 9, text: 'released := true', field: 'released' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 42, text: 'partial := true', field: 'partial' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 154 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 321, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 9, text: 'partial := true', field: 'partial' },
+  /* 156 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 157 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 167 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
+  /* 168 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 169 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 170 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
+  /* 171 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
+  /* 172 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 173 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
+  /* 174 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 175 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
+  /* 176 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 177 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
+  /* 178 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 179 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
+  /* 180 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 181 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
+  /* 182 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 183 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
+  /* 184 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
+  /* 185 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
+  /* 186 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
+  /* 187 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
+  /* 188 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 189 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
+  /* 190 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 191 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
+  /* 192 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
+  /* 193 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 194 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
+  /* 195 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 196 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 205 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 206 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 207 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 208 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2974,7 +3001,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '7959a6082109d85ff5575a453f90187276ed7edfd3f2bcd5cfae5716bd4b428d',
+  hash: '2bd31a8e35f0cefbe9aaf6938f275b605ff5ccd9e751324474c46444467e8217',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

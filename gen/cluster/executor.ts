@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'd2087f5acb7ebc1f2f568b59e8d58507a581039a06df8e0c8cadb3ad192d8ecb',
+  hash: 'aa4c0f2c89242e6ef80dc42135f5d6d8115c2809c997075f4e4e954ebb2f78ed',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '69061f532e91e0156abe4cf33ca0cf5cf658b877f34d513a61adbd85af1f795e',
+  hash: '9d5c3d58f3c16cb420ce1770eb7563fca3ade8e48ec4eaebf37e7582872e74ad',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -156,7 +156,7 @@ export interface FenceSchedulerState {
   /** The fencing in progress, by target. */
   readonly rotations: SortedMap<NodeId, Rotation>
   /** For each target, a member that was already rebooting it when this ring formed. */
-  readonly underWay: SortedMap<NodeId, NodeId>
+  readonly rebooters: SortedMap<NodeId, NodeId>
   /** The targets that this node has fenced on this ring, until that result is delivered. */
   readonly undelivered: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -178,7 +178,7 @@ function fresh(): FenceSchedulerState {
     needed: emptyMap<NodeId, Request>(),
     ordered: emptyMap<NodeId, Request>(),
     rotations: emptyMap<NodeId, Rotation>(),
-    underWay: emptyMap<NodeId, NodeId>(),
+    rebooters: emptyMap<NodeId, NodeId>(),
     undelivered: emptySet<NodeId>(),
     armed: emptySet(),
   }
@@ -193,7 +193,7 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
     needed: state.needed,
     ordered: state.ordered,
     rotations: state.rotations,
-    underWay: state.underWay,
+    rebooters: state.rebooters,
     undelivered: state.undelivered,
     armed: state.armed,
   }
@@ -223,7 +223,7 @@ function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   state.needed = x.wrote(15, emptyMap<NodeId, Request>())
   state.ordered = x.wrote(16, emptyMap<NodeId, Request>())
   state.rotations = x.wrote(17, emptyMap<NodeId, Rotation>())
-  state.underWay = x.wrote(18, emptyMap<NodeId, NodeId>())
+  state.rebooters = x.wrote(18, emptyMap<NodeId, NodeId>())
   state.undelivered = x.wrote(19, emptySet<NodeId>())
   state.joined = x.wrote(20, members)
 }
@@ -315,10 +315,10 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
       if (x.asked(32, same(ring, state.formed))) {
         x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
         state.incarnations = x.wrote(33, put(state.incarnations, from2, report.since))
-        state.underWay = x.wrote(
+        state.rebooters = x.wrote(
           34,
           merge(
-            state.underWay,
+            state.rebooters,
             mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
           ),
         )
@@ -436,7 +436,7 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   return action === 'on' && has(state.joined, node)
     ? List.of<NodeId>(node)
-    : new List<NodeId>(sortBy(state.joined.items, n => [n === node, get(state.underWay, node) !== n, n]))
+    : new List<NodeId>(sortBy(state.joined.items, n => [n === node, get(state.rebooters, node) !== n, n]))
 }
 
 const settings: Settings<FenceSchedulerConfig> = {
@@ -468,7 +468,7 @@ const sites: readonly Site[] = [
   /* 15 */ { kind: 'assign', file, line: 50, column: 5, text: 'needed := {}', field: 'needed' },
   /* 16 */ { kind: 'assign', file, line: 51, column: 5, text: 'ordered := {}', field: 'ordered' },
   /* 17 */ { kind: 'assign', file, line: 52, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 18 */ { kind: 'assign', file, line: 53, column: 5, text: 'underWay := {}', field: 'underWay' },
+  /* 18 */ { kind: 'assign', file, line: 53, column: 5, text: 'rebooters := {}', field: 'rebooters' },
   /* 19 */ { kind: 'assign', file, line: 54, column: 5, text: 'undelivered := {}', field: 'undelivered' },
   /* 20 */ { kind: 'assign', file, line: 55, column: 5, text: 'joined := members', field: 'joined' },
   /* 21 */ { kind: 'assign', file, line: 65, column: 5, text: 'needed := requests', field: 'needed' },
@@ -484,7 +484,7 @@ const sites: readonly Site[] = [
   /* 31 */ { kind: 'where', file, line: 132, column: 34, text: 'not done' },
   /* 32 */ { kind: 'where', file, line: 133, column: 39, text: 'Some(ring) == formed' },
   /* 33 */ { kind: 'assign', file, line: 135, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
-  /* 34 */ { kind: 'assign', file, line: 136, column: 9, text: 'underWay := underWay + { target: from for target in keys(report.rebooting) }', field: 'underWay' },
+  /* 34 */ { kind: 'assign', file, line: 136, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -495,7 +495,7 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
     { name: 'needed', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'ordered', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
-    { name: 'underWay', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
+    { name: 'rebooters', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
     { name: 'undelivered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
@@ -512,7 +512,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: '6ca131fecaab1fe2a7806cd53ad46749b57d89386089caa636726d12c755dfa1',
+  hash: '816cafe3cc779b5c80065de2ee3a11a686ca779e144c72345cd79609b74f9642',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2d99fc4cc5e4069dd72ac0986b090dbf9ab057486cfd90fb3654780a9032d64c',
+  hash: 'cbc8f1b93faef0cd678cb1fd943b90dc4fe484a4bc4437f5a4b8eaeb63711986',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -28,18 +28,21 @@ import {
   type Job,
   type Own,
   isObsolete,
+  lastAction,
   mayRun,
   nodeHistoryOf,
   outcomesOf,
+  showsFailure,
   valueOne,
   withOutcomes,
   withOutdatedParameters,
 } from '../cluster/outcomes.ts'
+import { withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Deed, type Step, hostOf, jobOf, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { monitorKey } from '../policy/actions/actions.ts'
-import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
+import type { Cib, History, Outcome, ResourceEntry } from '../policy/cib.ts'
 import { type Work_, activeNodeOf } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { type Block, type Rule, type Value, boolValue } from '../policy/values.ts'
@@ -55,11 +58,11 @@ import { type Block, type Rule, type Value, boolValue } from '../policy/values.t
  */
 
 const file = 'spec/cluster/migration.mu'
-const { int, itemAt, valueAt } = partialOps(file)
+const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:154)
+ * (spec/cluster/migration.mu:187)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -77,14 +80,14 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:20 */
+/** spec/cluster/migration.mu:21 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
 /**
  * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:23)
+ * (spec/cluster/migration.mu:24)
  */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
@@ -93,13 +96,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '29:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '29:97').meta)))
-    ).map(e => itemAt(cib.resources, e, '27:5').name),
+      e => itemAt(cib.resources, e, '30:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '30:97').meta)))
+    ).map(e => itemAt(cib.resources, e, '28:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:33 */
+/** spec/cluster/migration.mu:34 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -111,7 +114,7 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:39)
+ * (spec/cluster/migration.mu:40)
  */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
@@ -119,19 +122,19 @@ export function isReprobe(step: Step): boolean {
 
 /**
  * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:42)
+ * (spec/cluster/migration.mu:43)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '45:7').unclean &&
+      h => itemAt(work.hosts, h, '46:7').unclean &&
         !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:49)
+ * successors are dropped instead. (spec/cluster/migration.mu:50)
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -157,12 +160,12 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '62:11').name) && !itemAt(work.resources, r, '62:53').removed
+      r => has(doubted, itemAt(work.resources, r, '63:11').name) && !itemAt(work.resources, r, '63:53').removed
     ).map(r => jobOf(work, r, 'monitor', monitorKey(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '66:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '67:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
     const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === 'stop')
@@ -182,17 +185,17 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '80:38'), { after: union(valueAt(steps, a, '80:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '81:38'), { after: union(valueAt(steps, a, '81:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '81:15')
+        id3 = int(id3 + 1, '82:15')
       }
     }
   }
   return steps
 }
 
-/** spec/cluster/migration.mu:88 */
+/** spec/cluster/migration.mu:89 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -208,20 +211,20 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:98)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:99)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '99:10').online || itemAt(work.hosts, host, '99:37').unclean) {
+  if (!itemAt(work.hosts, host, '100:10').online || itemAt(work.hosts, host, '100:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '100:43')), probe)
+  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '101:43')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:106)
+ * (spec/cluster/migration.mu:107)
  */
 export function isArriving(work: Work_, host: number, probe: Job): boolean {
   return work.resources.items.some(
@@ -231,7 +234,7 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 
 /**
  * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
- * paused. (spec/cluster/migration.mu:115)
+ * paused. (spec/cluster/migration.mu:116)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
@@ -244,7 +247,7 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:121)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:122)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -260,12 +263,67 @@ export function withSafeMigrations(cib: Cib): Cib {
       setOf<string>(nodeHistoryOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)),
     )
   }
-  return withoutMigrationOf(cib, barred)
+  return withoutMigrationOf(withoutOldRoutes(cib), barred)
+}
+
+/**
+ * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
+ * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
+ * copy. If the guest did arrive there, the probes for a resource in doubt find it.
+ * (spec/cluster/migration.mu:135)
+ */
+export function withoutOldRoutes(cib: Cib): Cib {
+  let cib2: Cib = cib
+  for (const n of indices(cib2.nodes).items) {
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '137:29'))
+    if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
+      const histories = new List<History>(
+        own.histories.items.map(
+          h2 => hasOldRoute(h2, cib2)
+            ? alter(h2, {
+                outcomes: new List<Outcome>(
+                  h2.outcomes.items.map(o => o.latest ? alter(o, { source: null, target: null }) : o),
+                ),
+              })
+            : h2
+        ),
+      )
+      cib2 = alter(cib2, {
+        nodes: replaceAt(
+          cib2.nodes,
+          n,
+          withNodeHistory(itemAt(cib2.nodes, n, '147:39'), alter(own, { histories })),
+          '147:7',
+        ),
+      })
+    }
+  }
+  return cib2
+}
+
+/** spec/cluster/migration.mu:151 */
+export function hasOldRoute(history: History, cib: Cib): boolean {
+  return history.outcomes.items.some(
+    o => o.latest &&
+      o.target !== null &&
+      !endsInMigration(history) &&
+      !cib.nodes.items.some(
+        n => n.name === o.source &&
+          nodeHistoryOf(n).histories.items.some(h => h.name === history.name && endsInMigration(h))
+      )
+  )
+}
+
+/** spec/cluster/migration.mu:159 */
+export function endsInMigration(history: History): boolean {
+  const o = lastAction(history.outcomes)
+  if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
+  return false
 }
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:132)
+ * (spec/cluster/migration.mu:165)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -280,7 +338,7 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
   return withoutMigrationOf(withSafeMigrations(cib), barred)
 }
 
-/** spec/cluster/migration.mu:143 */
+/** spec/cluster/migration.mu:176 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -295,26 +353,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:157) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:190) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '159:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '192:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:163 */
+/** spec/cluster/migration.mu:196 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '165:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '166:24').place ?? 0, '166:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '198:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '199:24').place ?? 0, '199:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:170)
+ * (spec/cluster/migration.mu:203)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '4ce653ce054083aa188739ce5cba2e628943d8267409d0514081ca75fca66b82',
+  hash: '0309f230f312d03bb6b32a37e71d794263c95a2005203b40872eb5927f95177b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

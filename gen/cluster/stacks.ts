@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '444bfe54e977853ff6993485d4866cb10b3da972767a76aef9a552a2ad430904',
+  hash: 'ad8c1f8233e7ac27717575bb5479a133facc3b82138901a97643cf6cfddb8d0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

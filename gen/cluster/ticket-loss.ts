@@ -20,7 +20,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
 import { type Own, isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf } from '../cluster/outcomes.ts'
-import { isClean, withNodeHistory } from '../cluster/peers.ts'
+import { isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Step, inFlight, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
@@ -215,8 +215,32 @@ export function urgentSteps(
 }
 
 /**
- * Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
+ * The steps that need no fencing of an absent node, which a starting cluster still waits for.
  * (spec/cluster/ticket-loss.mu:119)
+ */
+export function withoutStartupFencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  return dropKeys(
+    steps,
+    withSuccessors(
+      steps,
+      setOf<number>(pairs(steps).filter(([id, s]) => fencesAbsentNode(s, cib)).map(([id, s]) => id)),
+    ),
+  )
+}
+
+/** spec/cluster/ticket-loss.mu:121 */
+export function fencesAbsentNode(step: Step, cib: Cib): boolean {
+  const it = step.deed
+  if (it.kind === 'Fences') {
+    const { host: h } = it
+    return !isOnline(itemAt(cib.nodes, h, '122:35'))
+  }
+  return false
+}
+
+/**
+ * Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
+ * (spec/cluster/ticket-loss.mu:127)
  */
 export function isUrgent(step: Step, names: SortedSet<string>): boolean {
   const other = step.deed
@@ -229,7 +253,7 @@ export function isUrgent(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:125)
+ * (spec/cluster/ticket-loss.mu:133)
  */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
@@ -237,7 +261,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
     const { host, job } = it
     if (probedResource(step) !== null) {
       return !has(names, job.name) ||
-        nodeHistoryOf(itemAt(cib.nodes, host, '128:36')).histories.items.some(
+        nodeHistoryOf(itemAt(cib.nodes, host, '136:36')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -245,7 +269,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      nodeHistoryOf(itemAt(cib.nodes, host2, '131:36')).histories.items.some(
+      nodeHistoryOf(itemAt(cib.nodes, host2, '139:36')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -260,7 +284,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:139)
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:147)
  */
 export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -271,7 +295,7 @@ export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: s
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:146)
+ * (spec/cluster/ticket-loss.mu:154)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -291,7 +315,7 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 /**
  * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
- * (spec/cluster/ticket-loss.mu:160)
+ * (spec/cluster/ticket-loss.mu:168)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
@@ -310,9 +334,9 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
             steps = put(
               steps,
               id2,
-              alter(valueAt(steps, id2, '168:9'), {
+              alter(valueAt(steps, id2, '176:9'), {
                 after: union(
-                  valueAt(steps, id2, '168:28').after,
+                  valueAt(steps, id2, '176:28').after,
                   without(probes, withSuccessors(steps, setOf<number>([id2]))),
                 ),
               }),
@@ -331,7 +355,7 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:177)
+ * that one. (spec/cluster/ticket-loss.mu:185)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))

@@ -14,14 +14,13 @@
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
 /// - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
 /// - A dry run is made when the cluster is idle, nothing else changes meanwhile, and agents set no new promotion scores or attributes.
-/// - A dry run does not read the agents' metadata, so it predicts a restart where an agent can reload. Such a change is not compared.
 
 use totem/types: Regular
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/scheduler: Transition
 use policy/values: merged, emptyContext, textValue
 use cluster/fencer: CallFenceAgent, FenceAgentResult, FencingWanted, QueryTopology
-use cluster/messages: Cluster, Execute, FencingOrdered, ParametersCompared, Planned, SequenceNumber
+use cluster/messages: Cluster, Execute, FencingOrdered, Planned, SequenceNumber
 use cluster/outcomes: Instance, Job, nodeHistoryOf, runs, sorted
 use cluster/peers: activeIn, isClean, isOnline, withNodeHistory
 use cluster/properties: PoweredOff
@@ -307,9 +306,6 @@ monitor DryRunHolds {
   /// A fault ends the comparison.
   on ContactLost at node { forget() }
   on Interfered at node { forget() }
-  on ParametersCompared(change) at node {
-    if change == Reloadable { forget() }
-  }
   on ConditionChanged(condition) at node {
     if condition == None { forget() }
   }

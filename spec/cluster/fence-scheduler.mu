@@ -38,7 +38,7 @@ machine FenceScheduler {
     /// The fencing in progress, by target.
     rotations: map<Node, Rotation> = {}
     /// For each target, a member that was already rebooting it when this ring formed.
-    underWay: map<Node, Node> = {}
+    rebooters: map<Node, Node> = {}
     /// The targets that this node has fenced on this ring, until that result is delivered.
     undelivered: set<Node> = {}
   }
@@ -50,7 +50,7 @@ machine FenceScheduler {
     needed := {}
     ordered := {}
     rotations := {}
-    underWay := {}
+    rebooters := {}
     undelivered := {}
     joined := members
   }
@@ -59,7 +59,7 @@ machine FenceScheduler {
   /// member unfences itself, as disk reservations require. A member that is already rebooting the target comes first.
   fn fencersOf(node: Node, action: text): list<Node> =
     if action == "on" and node in joined then [node]
-    else [n for n in joined by n == node, get(underWay, node) != Some(n), n]
+    else [n for n in joined by n == node, get(rebooters, node) != Some(n), n]
 
   on FencingNeeded(requests) {
     needed := requests
@@ -133,7 +133,7 @@ machine FenceScheduler {
       StateReport(ring, report) where Some(ring) == formed => {
         emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
         incarnations[from] := report.since
-        underWay := underWay + { target: from for target in keys(report.rebooting) }
+        rebooters := rebooters + { target: from for target in keys(report.rebooting) }
       }
       _ => ignore "the message is for another machine"
     }

@@ -6,13 +6,14 @@
 /// anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
 /// (cluster/models/migration) check this as `once`.
 
-use cluster/outcomes: Job, NodeHistory, isObsolete, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, valueOne,
-  withOutcomes
+use cluster/outcomes: Job, NodeHistory, isObsolete, lastAction, showsFailure, mayRun, outcomesOf,
+  withOutdatedParameters, nodeHistoryOf, valueOne, withOutcomes
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probedResource, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions/actions: monitorKey
-use policy/cib: Cib
+use cluster/peers: withNodeHistory
+use policy/cib: Cib, History
 use policy/unpack/nodes: isSatellite
 use policy/state: SchedulerState, activeNodeOf
 use policy/values: NameValueSet, boolValue
@@ -125,7 +126,39 @@ fn withSafeMigrations(cib: Cib): Cib {
   for node in cib.nodes {
     barred := barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) }
   }
-  return withoutMigrationOf(cib, barred)
+  return withoutMigrationOf(withoutOldRoutes(cib), barred)
+}
+
+/// Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
+/// scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
+/// copy. If the guest did arrive there, the probes for a resource in doubt find it.
+fn withoutOldRoutes(inout cib: Cib) {
+  for n in indices(cib.nodes) {
+    let own = nodeHistoryOf(cib.nodes[n])
+    if exists h in own.histories: hasOldRoute(h, cib) {
+      let histories = [
+        if hasOldRoute(h, cib)
+          then h with {
+            entries: [if o.isLastFailure then o with { source: None, target: None } else o for o in h.entries]
+          }
+        else h
+        for h in own.histories
+      ]
+      cib.nodes[n] := withNodeHistory(cib.nodes[n], own with { histories: histories })
+    }
+  }
+}
+fn hasOldRoute(history: History, cib: Cib): bool =
+  exists o in history.entries:
+    o.isLastFailure
+      and o.target != None
+      and not endsInMigration(history)
+      and no n in cib.nodes:
+        Some(n.name) == o.source
+          and exists h in nodeHistoryOf(n).histories: h.name == history.name and endsInMigration(h)
+fn endsInMigration(history: History): bool = match lastAction(history.entries) {
+  Some(o) => o.task == "migrate_to" or o.task == "migrate_from" and showsFailure(o)
+  None => false
 }
 
 /// The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.

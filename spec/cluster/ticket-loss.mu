@@ -3,7 +3,7 @@
 /// `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
 
 use cluster/outcomes: isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf
-use cluster/peers: isClean, withNodeHistory
+use cluster/peers: isClean, isOnline, withNodeHistory
 use cluster/recovery: lineage
 use cluster/steps: Step, inFlight, necessaryFor, probedResource, taskOf, withSuccessors
 use policy/cib: Cib, NodeEntry, OpHistoryEntry, Ticket
@@ -113,6 +113,14 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
   let wanted = { id for id, s in steps - held where isUrgent(s, names) or probedResource(s) != None }
   let flying = [s for s in inFlight(earlier) where taskOf(s) == "notify"]
   return necessaryFor(steps - held, wanted) + { -1 - i: flying[i] for i in indices(flying) }
+}
+
+/// The steps that need no fencing of an absent node, which a starting cluster still waits for.
+fn withoutStartupFencing(steps: map<int, Step>, cib: Cib): map<int, Step> =
+  steps - withSuccessors(steps, { id for id, s in steps where fencesAbsentNode(s, cib) })
+fn fencesAbsentNode(step: Step, cib: Cib): bool = match step.command {
+  FenceNode(h, _) => not isOnline(cib.nodes[h])
+  _ => false
 }
 
 /// Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '7cc6b4d3f3994596d3f4b6c01608a5880298779c72c165b8efcb576bd321587f',
+  hash: 'd7c842d18d658c4bb72757fc0ec21d0407b6303dd21bb2d2021ba83400b6cb95',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'ce6a90b615e92abeaa640aeaf77928f4482bb3e4b79e1afa2c80b77df1939cb3',
+  hash: '31f10e7ce35b8109b193855083bca93efbfeef347727ce47a38c637e9549d266',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '8973109361fd4ecbd73a1d8a2328ef54be6bd5f9bcb0c44943bfa3e18e36bb1d',
+  hash: '6fac09c141cfd5b20cc4c3068809ba50cad496f11cf7db4f9425562b65c68d14',
   config: settings.fields,
   phases: [],
   state: rules.state,

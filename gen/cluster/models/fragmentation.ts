@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '1aaddb00fb6955cad51b15fcc899e532fc117b2f301de9567e3db291d5f0a638',
+  hash: 'b87124c048ce9c09e1eaab628cd1156a4bdb63cea84209f6e0381ebbfa2f50af',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '398e5769c3525ec285c0c767bd9e5efbb74d0f74c842383c07d96d6c4aa4a3e3',
+  hash: '0558f97c15a7b4360751afbf1306674b32ff915b41dac01c23cd218098a8244a',
   config: settings.fields,
   phases: [],
   state: rules.state,

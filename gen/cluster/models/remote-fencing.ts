@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ddcdf1684fb7dd043bf53ed8706ec7e04b9b988b0d1a76bb2c23b2d98773d003',
+  hash: 'f0319ba9cc09846f54a1565996e05728097cea7040e9080d4e43e545dd889f67',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'e471c8e587c7eb2a253fcb1602eca8c4c8e02b8d495f5a4221817cd2bac400ee',
+  hash: '9ac24b3f8a20bf39d846c9d7cb3814f5ae156204ab8336b2abbcd0ea7634a5ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'fcdb783aaa9a55fe1f61e7246befe612229eae9603d8447d49df1e77f75b8eb7',
+  hash: 'c9cf63869d31c7b3c779e7a1c8ddf74275fd97057c39c314c67fc6c3b2e9caad',
   config: settings.fields,
   phases: [],
   state: rules.state,

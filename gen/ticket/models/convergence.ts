@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'acb05f9e13580f40b5c33763584dca8041870e239a8c36150d110c5301a40bb4',
+  hash: 'cceb96458d871bc4c023fce56d7f6eae97d7f789d3d42e211332bb4cbaf0ba1a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '469dcd2cfd4b25f45984889f53199f986b76e483a3597e6769298460a3768836',
+  hash: 'a79c349c643b079662b2598a095f931f14abf6f40a1e8feefddd1b029969aafe',
   config: settings.fields,
   phases: [],
   state: rules.state,

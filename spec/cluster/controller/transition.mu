@@ -20,7 +20,7 @@ use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, unabortable,
   withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
-  isVacated, underDeadman
+  isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
   CancelRecurring, Drain, RemotesSettled, booleanValue, withTransientAttributes, shutdownBarrierId
@@ -49,7 +49,7 @@ part of Controller {
   /// Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
   /// Fencing in progress continues across transitions.
   routine advance() {
-    when not awaitingNodes else "the starting cluster still waits for its nodes"
+    when not awaitingNodes or hasLeftoverWithoutTicket() else "the starting cluster still waits for its nodes"
     if aborted { fireUnabortable() }
     when not awaitingSatellites else "satellites have yet to report"
     if aborted and not underWay() { examineResources() }
@@ -69,6 +69,15 @@ part of Controller {
     }
     let actions = fencingIn(steps & index.fences)
     requestFencing({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
+  }
+
+  /// Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
+  fn hasLeftoverWithoutTicket(): bool {
+    let names = withoutTicket(replica.cluster.cib)
+    return
+      (exists _, report in reports: exists job in report.unprobed: job.name in names)
+        or exists _, h in replica.cluster.hosts & members:
+          exists history in activeIn(hostHistory(h)): history.name in names
   }
 
   /// The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
@@ -157,9 +166,9 @@ part of Controller {
 
   /// Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
   /// `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
-  /// a ticket has been lost, and only the urgent steps are taken.
+  /// or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
   routine computeTransition() {
-    let urgent = underWay()
+    let urgent = underWay() or awaitingNodes
     let cluster = withTransientAttributes(replica.cluster, attributes)
     let away = toSet(values(cluster.hosts & inGracePeriod))
     let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
@@ -168,6 +177,7 @@ part of Controller {
     let transition = runScheduler(if urgent then assumingActive(assumed) else assumed)
     let all = afterOpposites(canonicalSteps(transition), cib)
     steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
     let count = size(steps)
     if not urgent { steps := probesFirst(steps, transition.work, probesMayFindActive()) }

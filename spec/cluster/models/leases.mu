@@ -124,3 +124,22 @@ model PairRevokes of ClusterGuarantees {
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
   expect holds, distinct 58_002
 }
+
+/// The only daemon of a site restarts while another node is absent. The stop for the ticket does not wait for the startup timeout.
+model LeaseAtStartup of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(sized(2), "stop") },
+    Console { base: ticketed(sized(2), "stop") }
+  }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Command(wish in { Grant }) at { 1 } <= 1
+    operator Kill at { 1 } <= 1
+  }
+  always stopsAtOnce: 1.up and 1.awaitingNodes and 1.active and 1.replica.cluster.cib.tickets == {} implies 1.underWay
+  always fencesLater: 1.awaitingNodes implies 1.Controller.fencing == {}
+  sometimes waits: 1.up and 1.awaitingNodes and 1.active
+  expect holds
+}

@@ -16,7 +16,7 @@ use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryResta
   ClusterOneFencer, PairFailingNotify
 use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FencedOnce, PairFencedOnce, StartedByHand
 use cluster/models/remote: RemoteDiesLeaving
-use cluster/models/leases: LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
+use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
 use cluster/models/configuration-changes: PairChanges, CleanupInFlight, ChangeInFlight, ChangeCorrects, ChangeDemotes,
   ClusterTornChange, ClusterLostDisk, PairStandby
@@ -331,6 +331,12 @@ mutant RestoresGrant of Leases on GrantAfterReboot {
 mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
   change `or mayRunWithoutTicket(replica.cluster.cib)` to ``
   caught by stops
+}
+
+/// A starting cluster waits for its absent nodes before it stops the resources of a lost ticket.
+mutant StopWaitsForStartup of Controller on LeaseAtStartup {
+  change `or hasLeftoverWithoutTicket()` to ``
+  caught by stopsAtOnce
 }
 
 /// A lost ticket is urgent only for resources that are known to be active.

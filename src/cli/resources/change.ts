@@ -5,6 +5,7 @@ import { type PlacementChange, placementChanges, placementLines } from '../../re
 import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { defaultWaitMs, quorumAdvice } from '../../runtime/protocol/operator-requests.ts'
+import type { Preview } from '../../runtime/resources/cib/editor.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
@@ -71,7 +72,8 @@ export function cibChange(
     make: node => send<ChangeResult>(node, {}),
     propose: async (node, live) => {
       requireQuorum(live)
-      return { cib: cibIn((await send<{ xml: string; warnings: string[] }>(node, { dryRun: true })).xml) }
+      const { xml, reloads } = await send<Preview>(node, { dryRun: true })
+      return { cib: cibIn(xml), reloads }
     },
   }
 }

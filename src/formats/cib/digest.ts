@@ -9,3 +9,12 @@ export function digestOf(parameters: ReadonlyMap<string, string>): string {
     .update(` <parameters${pairs.join('')}/>\n`)
     .digest('hex')
 }
+
+/** A digest that matches no parameters. */
+export const outdatedDigest: string = '0'.repeat(32)
+
+/** The attributes of an `lrm_rsc_op` whose agent can reload any parameter. */
+export const nothingForcesRestart: Readonly<Record<string, string>> = {
+  'op-force-restart': ' ',
+  'op-restart-digest': digestOf(new Map()),
+}

@@ -6,7 +6,7 @@ import { pending } from '../../../gen/policy/unpack/operations.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'
-import { digestOf } from '../../formats/cib/digest.ts'
+import { digestOf, nothingForcesRestart, outdatedDigest } from '../../formats/cib/digest.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { featureSet } from '../../policy/graph/attributes.ts'
 import { digestedParameters, parametersIn } from '../../policy/parameters.ts'
@@ -160,9 +160,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
   return element('lrm_resource', { id, class: standard, provider: provider || undefined, type }, operations)
 }
 
-/** A digest that matches no parameters. The controller records only whether parameters have changed, not their old values. */
-const outdated = '0'.repeat(32)
-
+/** The history records only whether parameters have changed, not their old values. */
 function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Digests {
   const known = configurationOf(cluster)
   const attributes = mapOf([...new Map([...merged(permanent, emptyContext), ...merged(transient, emptyContext)])])
@@ -170,9 +168,8 @@ function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Diges
   return (resource, outcome) => {
     const found = find?.(resource)
     if (!known || !found || outcome.parameters === 'Restarting' || outcome.parameters === 'Unrecorded')
-      return { 'op-digest': outdated }
-    if (outcome.parameters === 'Reloadable')
-      return { 'op-digest': outdated, 'op-force-restart': ' ', 'op-restart-digest': digestOf(new Map()) }
+      return { 'op-digest': outdatedDigest }
+    if (outcome.parameters === 'Reloadable') return { 'op-digest': outdatedDigest, ...nothingForcesRestart }
     return { 'op-digest': digestOf(digestedParameters(known.document, found, outcome, attributes).all) }
   }
 }

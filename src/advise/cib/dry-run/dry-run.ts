@@ -7,6 +7,7 @@ import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members, type Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
+import { nothingForcesRestart, outdatedDigest } from '../../../formats/cib/digest.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { documentOf } from '../../../policy/document.ts'
@@ -27,6 +28,8 @@ import { type Exposure, exposureOf, type Settled } from './exposure.ts'
 export interface Proposal {
   /** The new CIB; its status is ignored. */
   readonly cib?: Element
+  /** The resources whose agents can reload the parameters that `cib` changes. */
+  readonly reloads?: readonly string[] | undefined
   /** A CIB that applies only until the cluster is idle, as during a restart. */
   readonly interim?: Element
   /** Transient attributes of a node; `null` deletes one. */
@@ -53,7 +56,10 @@ export interface DryRun extends Exposure {
 export function dryRun(live: Element, proposal: Proposal, now: number, over: () => boolean): DryRun {
   const before = settled(live, {}, now)
   const after = settled(
-    withTransient(proposal.cib ? withLiveStatus(proposal.cib, live) : live, proposal),
+    withTransient(
+      proposal.cib ? withReloads(withLiveStatus(proposal.cib, live), new Set(proposal.reloads)) : live,
+      proposal,
+    ),
     proposal,
     now,
   )
@@ -96,6 +102,16 @@ function withDemotionsAsStarts(one: Element): Element {
   const { operation, 'rc-code': code } = one.attributes
   if (operation === 'demote' && code === '0') return { ...one, attributes: { ...one.attributes, operation: 'start' } }
   return { ...one, children: one.children.map(withDemotionsAsStarts) }
+}
+
+/** Records, as Pacemaker does for an agent that can reload, that no parameter forces a restart. An earlier change may still need one. */
+function withReloads(one: Element, names: ReadonlySet<string>, reloads = false): Element {
+  const { name, attributes, children } = one
+  if (names.size === 0 || name === 'configuration') return one
+  if (reloads && attributes['op-digest'] !== outdatedDigest)
+    return { ...one, attributes: { ...attributes, ...nothingForcesRestart } }
+  const isNamed = name === 'lrm_resource' && names.has((attributes.id ?? '').replace(/:\d+$/, ''))
+  return { ...one, children: children.map(child => withReloads(child, names, isNamed)) }
 }
 
 function withTransient(root: Element, { transient }: Proposal): Element {

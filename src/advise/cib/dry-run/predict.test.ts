@@ -22,6 +22,7 @@ const cib = `<cib><configuration>
     <primitive id="guest" class="ocf" provider="test" type="Service">
       <meta_attributes id="g">${pair('allow-migrate', 'true')}</meta_attributes>
     </primitive>
+    <primitive id="proxy" class="ocf" provider="test" type="Reloading"/>
     <clone id="db-clone"><meta_attributes id="c">${pair('promotable', 'true')}</meta_attributes>
       <primitive id="db" class="ocf" provider="test" type="Service"><operations>
         <op id="p" name="monitor" interval="10" role="Promoted"/><op id="u" name="monitor" interval="11" role="Unpromoted"/>
@@ -81,4 +82,10 @@ test('a change of the agent takes effect although a node returns during the rest
   const { violation, log } = await play([away, slow, edit(19_000, 'change-agent', 'db')])
   expect(violation).toBeUndefined()
   expect(log).toMatch(/change-agent.*a1: \[db is no longer active\]/s)
+})
+
+test('a dry run predicts a reload where the agent can reload the changed parameter', async () => {
+  const { violation, dryRuns, log } = await play([edit(10_000, 'reconfigure', 'proxy')])
+  expect([violation, dryRuns]).toEqual([undefined, 1])
+  expect(log).toContain('predicts: Reload proxy')
 })

@@ -9,16 +9,24 @@ import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
 import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
+import { agentMetadata } from '../metadata.ts'
 import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
 import { epochOf, exported, storable } from './export.ts'
+import { reloadsBetween } from './reloads.ts'
 
 export type Refused = { readonly error: string; readonly stale?: true }
 export type EditResult =
   | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
   | Refused
 
-type Preview = { readonly xml: string; readonly epoch: number; readonly warnings: readonly string[] }
+export type Preview = {
+  readonly xml: string
+  readonly epoch: number
+  readonly warnings: readonly string[]
+  /** The resources whose agents can reload the changed parameters. */
+  readonly reloads: readonly string[]
+}
 
 export interface EditRequest {
   /** For the history and the log, so without values that may be secret. */
@@ -41,7 +49,7 @@ export interface Editor {
   readonly configuration: () => Configuration
   readonly current: () => Element
   /** Checks a change as `edit` would on this node, and returns its result without making it. */
-  readonly preview: (request: EditRequest) => Preview | Refused
+  readonly preview: (request: EditRequest) => Promise<Preview | Refused>
   readonly edit: (request: EditRequest) => Promise<EditResult>
 }
 
@@ -70,6 +78,7 @@ export function createEditor(
   const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration
   let queue: Promise<unknown> = Promise.resolve()
   let count = 0
+  const metadataOf = agentMetadata(executor)
 
   function propose(before: Configuration, { change, whole = false, checkAgents }: EditRequest) {
     const root = exported(before)
@@ -146,10 +155,12 @@ export function createEditor(
   return {
     configuration,
     current: () => exported(configuration()),
-    preview: request => {
+    preview: async request => {
       const epoch = epochOf(configuration())
       const made = (request.epoch ?? epoch) === epoch ? propose(configuration(), request) : stale(request, epoch)
-      return 'error' in made ? made : { xml: printVerbatim(made.result), epoch, warnings: made.warnings }
+      if ('error' in made) return made
+      const reloads = 'cluster' in made ? await reloadsBetween(cluster(), made.cluster, made.changed, metadataOf) : []
+      return { xml: printVerbatim(made.result), epoch, warnings: made.warnings, reloads }
     },
     edit: request => {
       const deadline = clock.now() + patience()
