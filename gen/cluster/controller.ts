@@ -162,6 +162,7 @@ import {
   withMigrationRoute,
   withReprobes,
   withSafeMigrations,
+  withoutOldRoutes,
 } from '../cluster/migration.ts'
 import {
   type NodelistShared,
@@ -1954,7 +1955,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:31)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:32)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -1963,7 +1964,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:34)
+ * (spec/cluster/controller/transition.mu:35)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
@@ -1971,7 +1972,7 @@ function afterEvent(x: ControllerWork): void {
     72,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:35:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:36:28'),
       }),
     }),
   )
@@ -1995,7 +1996,7 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:51)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:52)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -2021,7 +2022,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(84, size(next) !== 0); turn++) {
-    round(turn, 100000, 'spec/cluster/controller/transition.mu:66:5')
+    round(turn, 100000, 'spec/cluster/controller/transition.mu:67:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2034,7 +2035,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:71:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:72:39')),
         ] as const
       ),
     ),
@@ -2043,7 +2044,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:84)
+ * (spec/cluster/controller/transition.mu:85)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2058,7 +2059,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:87:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:88:71').begun
       ),
   )) {
     return next
@@ -2066,10 +2067,10 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:96) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:97) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:97:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:98:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(87, isFull(x, h))) {
@@ -2084,23 +2085,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:104) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:105) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:105:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:107:54'))
   for (let turn = 0; x.asked(89, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:106:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:107:5')
     if (x.asked(
       90,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:108:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:108:41'),
-          'spec/cluster/controller/transition.mu:108:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:41'),
+          'spec/cluster/controller/transition.mu:109:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:108:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2112,14 +2113,14 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:115) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:116) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(92, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       93,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:118:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:119:39')),
     )
     state.steps = x.wrote(94, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -2127,11 +2128,11 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:131)
+ * (spec/cluster/controller/transition.mu:132)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(95, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:132:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:133:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2140,13 +2141,13 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Begins the operations whose results the scheduler needs: comparisons of parameters, and after them the controller's own probes.
- * (spec/cluster/controller/transition.mu:138)
+ * (spec/cluster/controller/transition.mu:139)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
   for (const h2 of indices(cib.nodes).items.filter(
-    h => isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:140:60'))
+    h => isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:141:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h2))
     for (const job of (size(comparisons) !== 0
@@ -2159,7 +2160,7 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:148)
+ * (spec/cluster/controller/transition.mu:149)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -2172,7 +2173,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:170)
+ * (spec/cluster/controller/transition.mu:171)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2220,7 +2221,7 @@ function computeTransition(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(118, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(119, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:197:10') && !done2)) {
+    if (x.asked(119, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:198:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2241,14 +2242,14 @@ function computeTransition(x: ControllerWork): void {
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:236)
+ * (spec/cluster/controller/transition.mu:237)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:238:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:239:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
   if (x.asked(125, has(state.remotes, h))) {
@@ -2264,7 +2265,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:247:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:248:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2280,17 +2281,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:258)
+ * (spec/cluster/controller/transition.mu:259)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:259:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:260:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:261:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:262:59'))
         : false,
   )
   if (x.asked(133, hostOf(step) === null || unreachable)) {
@@ -2302,7 +2303,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:268:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:269:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(136, withBegun(state.index, id, step.deed))
@@ -2367,8 +2368,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:302:52')),
-                'spec/cluster/controller/transition.mu:302:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:303:52')),
+                'spec/cluster/controller/transition.mu:303:9',
               ),
             }),
           }),
@@ -2391,7 +2392,7 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:315)
+ * (spec/cluster/controller/transition.mu:316)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -2510,7 +2511,7 @@ function patience(x: ControllerReading): number {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:47)
+ * (spec/cluster/controller/transition.mu:48)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -2518,7 +2519,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:75)
+ * (spec/cluster/controller/transition.mu:76)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -2529,18 +2530,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:93 */
+/** spec/cluster/controller/transition.mu:94 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:123 */
+/** spec/cluster/controller/transition.mu:124 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:127:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:127:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:128:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:128:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -2548,25 +2549,25 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:155)
+ * (spec/cluster/controller/transition.mu:156)
  */
 function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   const { state } = x
-  let cib: Cib = withSafeMigrations(asLastReported(given2, away))
+  let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
   for (const h of keepKeys(state.replica.cluster.hosts, beingRebooted(x)).values) {
     cib = alter(cib, {
       nodes: replaceAt(
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:160:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:161:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:161:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:162:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:159:7',
+        'spec/cluster/controller/transition.mu:160:7',
       ),
     })
   }
@@ -2575,7 +2576,7 @@ function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<numbe
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:215)
+ * (spec/cluster/controller/transition.mu:216)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2585,16 +2586,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:219 */
+/** spec/cluster/controller/transition.mu:220 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:221:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:222:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:224:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:225:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2602,7 +2603,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:230)
+ * (spec/cluster/controller/transition.mu:231)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2701,91 +2702,91 @@ const sites: readonly Site[] = [
   /* 68 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
   /* 69 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 31, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 38, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 42, column: 8, text: 'remotes != {} and idle()' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 52, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'aborted' },
-  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 54, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'aborted and not underWay()' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'aborted' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 60, column: 7, text: 'due := {}', field: 'due' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 63, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 84 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 66, column: 11, text: 'next != []' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 86, column: 5, text: 'due := {}', field: 'due' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 87 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 98, column: 21, text: 'isFull(h)' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 98, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 89 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 106, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 108, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 111, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 117, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 132, column: 11, text: 'unblockedLasting() != {}' },
-  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 149, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 175, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 179, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 8, text: 'awaitingNodes' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 181, column: 8, text: 'away != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 183, column: 8, text: 'not urgent' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'doubted != {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'not partial' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 197, column: 10, text: 'vacant[ticket] and not done' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 199, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 44, text: 'partial := true', field: 'partial' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 12, text: 'remotes != {}' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'h in remotes' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'route != None' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 266, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 282, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 74, text: 'partial := true', field: 'partial' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 12, text: 'Some(h) == place()' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 285, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 294, column: 12, text: 'Some(h) == place()' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 146 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 297, column: 29, text: 'exposed' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 43, text: 'Some(h) == place()' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 302, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 9, text: 'released := true', field: 'released' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 42, text: 'partial := true', field: 'partial' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 154 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 321, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 9, text: 'partial := true', field: 'partial' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
+  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 84 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 87 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 89 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 181, column: 8, text: 'awaitingNodes' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 182, column: 8, text: 'away != {}' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'not urgent' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'doubted != {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 188, column: 8, text: 'not partial' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 198, column: 10, text: 'vacant[ticket] and not done' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 44, text: 'partial := true', field: 'partial' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 204, column: 12, text: 'remotes != {}' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'h in remotes' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'route != None' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 251, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 267, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 277, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 283, column: 74, text: 'partial := true', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 12, text: 'Some(h) == place()' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 291, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 12, text: 'Some(h) == place()' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 146 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 298, column: 29, text: 'exposed' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 43, text: 'Some(h) == place()' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 9, text: 'released := true', field: 'released' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 42, text: 'partial := true', field: 'partial' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 320, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 154 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 322, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 9, text: 'partial := true', field: 'partial' },
   /* 156 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 157 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
@@ -3001,7 +3002,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '2bd31a8e35f0cefbe9aaf6938f275b605ff5ccd9e751324474c46444467e8217',
+  hash: 'b06e3e0ef8b5e5f63786a1197a4d07ada3d7cd36bc4e549742245225b188342f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'aa4c0f2c89242e6ef80dc42135f5d6d8115c2809c997075f4e4e954ebb2f78ed',
+  hash: '35bea979b8aba91e77c2dc63842319fbf9b49157fbf18ba5fedf80383e7cac4e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -263,7 +263,7 @@ export function withSafeMigrations(cib: Cib): Cib {
       setOf<string>(nodeHistoryOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)),
     )
   }
-  return withoutMigrationOf(withoutOldRoutes(cib), barred)
+  return withoutMigrationOf(cib, barred)
 }
 
 /**

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'ad8c1f8233e7ac27717575bb5479a133facc3b82138901a97643cf6cfddb8d0a',
+  hash: 'b2839ab49c8c446fbecbd10d1d62481610fe8225f918543e8fc84ca4cf209f5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -126,7 +126,7 @@ fn withSafeMigrations(cib: Cib): Cib {
   for node in cib.nodes {
     barred := barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) }
   }
-  return withoutMigrationOf(withoutOldRoutes(cib), barred)
+  return withoutMigrationOf(cib, barred)
 }
 
 /// Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'd7c842d18d658c4bb72757fc0ec21d0407b6303dd21bb2d2021ba83400b6cb95',
+  hash: '196c6dec5a25de5ba8fe5d980e7590596e6fd0854ce1533cd8f574a23dccd5b7',
   config: settings.fields,
   phases: [],
   state: rules.state,

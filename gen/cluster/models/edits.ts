@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '31f10e7ce35b8109b193855083bca93efbfeef347727ce47a38c637e9549d266',
+  hash: 'df28501abec75603b21d60ccee13bfd35d163a0a5209cc13416c945fa657d3d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'b87124c048ce9c09e1eaab628cd1156a4bdb63cea84209f6e0381ebbfa2f50af',
+  hash: 'cbfc52280cbc99f3dd6b66768d147e540afaf3d06b6848433bfb841f84d4ecc5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '0558f97c15a7b4360751afbf1306674b32ff915b41dac01c23cd218098a8244a',
+  hash: 'a0214794d1c5641e7731e6c4c8d30a2e3d2e5b9ba49b81620e6f44d30a310335',
   config: settings.fields,
   phases: [],
   state: rules.state,

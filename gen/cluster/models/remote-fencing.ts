@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'f0319ba9cc09846f54a1565996e05728097cea7040e9080d4e43e545dd889f67',
+  hash: 'ef95e7141ae8e2bac87a25f4dc597490cc5506016e7b7c9469a214fb9448c3a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9ac24b3f8a20bf39d846c9d7cb3814f5ae156204ab8336b2abbcd0ea7634a5ef',
+  hash: '3cccb8caacfd0869346544ac6aee61bc8f82f767560c19b2fa1f74fe4f2e8f18',
   config: settings.fields,
   phases: [],
   state: rules.state,

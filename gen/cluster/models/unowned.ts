@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c9cf63869d31c7b3c779e7a1c8ddf74275fd97057c39c314c67fc6c3b2e9caad',
+  hash: '0a742e09c76447adafa4721a74222de36f871a14e4ecbff2ab0a8c49672734d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

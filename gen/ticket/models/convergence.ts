@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'cceb96458d871bc4c023fce56d7f6eae97d7f789d3d42e211332bb4cbaf0ba1a',
+  hash: 'bc9fdfd45295bbc7358aca37bdaa7b28b75a0fa8db7898eccb4eeab50a5e28a2',
   config: settings.fields,
   phases: [],
   state: rules.state,

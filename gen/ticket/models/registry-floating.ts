@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'a79c349c643b079662b2598a095f931f14abf6f40a1e8feefddd1b029969aafe',
+  hash: '4c9c0a8e402e6f59bb6906d5c81d06f9231a253465d4d8c953aedf8c8c99eba1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -9,7 +9,8 @@ use cluster/outcomes: mayRun, Job, NodeHistory, nodeHistoryOf, sameResource, wit
   withoutHistory, withoutMonitor, busy, cancelsMonitors, isMonitorEntry, isProbe, outcomesOf, withTransientValue
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
-use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations
+use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations,
+  withoutOldRoutes
 use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
 use cluster/cleanup: ownProbesDue, withoutCleanedUp
@@ -153,7 +154,7 @@ part of Controller {
 
   /// The scheduler's input. The nodes in `away` are satellites in their grace period.
   fn schedulerInput(given: Cib, away: set<int>): Cib {
-    var cib = withSafeMigrations(asLastReported(given, away))
+    var cib = withoutOldRoutes(withSafeMigrations(asLastReported(given, away)))
     for _, h in replica.cluster.hosts
       & beingRebooted() {
       cib.nodes[h] := withNodeHistory(

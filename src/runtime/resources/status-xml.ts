@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
+import { withoutOldRoutes } from '../../../gen/cluster/migration.ts'
 import { isActionEntry, showsFailure } from '../../../gen/cluster/outcomes.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { pending } from '../../../gen/policy/unpack/operations.ts'
@@ -33,7 +34,7 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
   )
   const scheduled = withTransientAttributes(replica.cluster, written).cib.nodes.items
   const transient = attributesOf(node, state)
-  const states = cib.nodes.items.flatMap((entry, at) =>
+  const states = withoutOldRoutes(cib).nodes.items.flatMap((entry, at) =>
     nodeState(
       entry,
       ids[at] ?? '',

@@ -23,6 +23,9 @@ const cib = `<cib><configuration>
       <meta_attributes id="g">${pair('allow-migrate', 'true')}</meta_attributes>
     </primitive>
     <primitive id="proxy" class="ocf" provider="test" type="Reloading"/>
+    <clone id="workers"><meta_attributes id="w">${pair('clone-max', '1')}${pair('allow-migrate', 'true', 'wm')}</meta_attributes>
+      <primitive id="worker" class="ocf" provider="test" type="Service"/>
+    </clone>
     <clone id="db-clone"><meta_attributes id="c">${pair('promotable', 'true')}</meta_attributes>
       <primitive id="db" class="ocf" provider="test" type="Service"><operations>
         <op id="p" name="monitor" interval="10" role="Promoted"/><op id="u" name="monitor" interval="11" role="Unpromoted"/>
@@ -88,4 +91,16 @@ test('a dry run predicts a reload where the agent can reload the changed paramet
   const { violation, dryRuns, log } = await play([edit(10_000, 'reconfigure', 'proxy')])
   expect([violation, dryRuns]).toEqual([undefined, 1])
   expect(log).toContain('predicts: Reload proxy')
+})
+
+test('an instance of a clone that has recovered from a failed migration is left alone', async () => {
+  const on = ['a1', 'a2', 'a3']
+  const { log: before } = await play([])
+  const home = /(a\d): \[worker is active\]/.exec(before)?.[1] as string
+  const dies: Fault = { at: 9000, kind: 'resource-dies', subject: 'worker', on, ms: 0 }
+  const standby: Fault = { at: 10_000, kind: 'standby', on: [home], ms: 10_000 }
+  const { violation, log } = await play([dies, standby, edit(16_000, 'disable', 'guest')])
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/migrate_to of worker failed.*\[worker is active\]/s)
+  expect(log.slice(log.indexOf('disable'))).not.toMatch(/decided to (stop|restart|recover) worker/)
 })
