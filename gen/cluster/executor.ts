@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f299f6d11c959bb1aa41adcb90a8ed502321b0da458e5b00375aef17f0a67440',
+  hash: '35bea979b8aba91e77c2dc63842319fbf9b49157fbf18ba5fedf80383e7cac4e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'c8bedacb89c854065aa495b773760e7b5b6b9cd40bd2eab6f3a2925586bfd8b6',
+  hash: 'b2839ab49c8c446fbecbd10d1d62481610fe8225f918543e8fc84ca4cf209f5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'f99c14c69b0d363fda599fd7878fcba52892ddb0a3cba09e026ee7f03ac0dcca',
+  hash: '196c6dec5a25de5ba8fe5d980e7590596e6fd0854ce1533cd8f574a23dccd5b7',
   config: settings.fields,
   phases: [],
   state: rules.state,

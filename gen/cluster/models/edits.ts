@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8e0be2de82ffef73e7888c035b2bab3e014a4006b49f3aa37227ca3ff28cf3f6',
+  hash: 'df28501abec75603b21d60ccee13bfd35d163a0a5209cc13416c945fa657d3d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

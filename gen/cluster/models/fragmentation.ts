@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bea2b9c539c80c8f6a8f8459b322710b8f91df867fe9b9d1cf70e0420b40be35',
+  hash: 'cbfc52280cbc99f3dd6b66768d147e540afaf3d06b6848433bfb841f84d4ecc5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '759a75f80b4fea8b2f3a91bc064860853670437651ba333fd2d195f4c717ff85',
+  hash: 'a0214794d1c5641e7731e6c4c8d30a2e3d2e5b9ba49b81620e6f44d30a310335',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '5447c7da4fdc7697c374fdb13d1d4c7d6d0f5b653e64ca1462cbfda0b48f9c8a',
+  hash: 'ef95e7141ae8e2bac87a25f4dc597490cc5506016e7b7c9469a214fb9448c3a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

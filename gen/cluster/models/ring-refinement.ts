@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '17492a6c0f4a7f768905f0e377d5655996844e784b57124e2afca75faaaf46e7',
+  hash: '3cccb8caacfd0869346544ac6aee61bc8f82f767560c19b2fa1f74fe4f2e8f18',
   config: settings.fields,
   phases: [],
   state: rules.state,

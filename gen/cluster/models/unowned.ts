@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '4406d0cc58017a38004ccb4b5ecda61ff068eb7ee7a71ffcb53c137c3e413c30',
+  hash: '0a742e09c76447adafa4721a74222de36f871a14e4ecbff2ab0a8c49672734d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

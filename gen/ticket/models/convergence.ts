@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'd41cd11468083e21356283d7510c297d0f2cc2ceec99931e6e2f18cd4cc7c156',
+  hash: 'bc9fdfd45295bbc7358aca37bdaa7b28b75a0fa8db7898eccb4eeab50a5e28a2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '4dca7a32b88df6c93f207542151ecf16857b8ca792895cd22b787ead4dc5f14a',
+  hash: '4c9c0a8e402e6f59bb6906d5c81d06f9231a253465d4d8c953aedf8c8c99eba1',
   config: settings.fields,
   phases: [],
   state: rules.state,
