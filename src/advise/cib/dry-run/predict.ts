@@ -3,7 +3,6 @@ import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { keepingStandby } from '../../../policy/edits/standby.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
-import type { Preview } from '../../../runtime/resources/cib/editor.ts'
 import type { CheckedRequest, Predict } from '../../../simulate/cluster/dry-runs.ts'
 import { dryRun, type Proposal } from './dry-run.ts'
 
@@ -12,7 +11,7 @@ type CibQuery = (request: object) => Promise<Proposal & { readonly cib: Element 
 /** The dry run of the simulated operator. It asks the node as `muster resources --dry-run` does, and searches for no faults. */
 export const predict: Predict = async (ask, request, now) => {
   const cibOf: CibQuery = async asked => {
-    const { xml, reloads } = (await ask(asked)) as unknown as Preview
+    const { xml, reloads } = (await ask(asked)) as unknown as Pick<Proposal, 'reloads'> & { readonly xml: string }
     return { cib: readCib(xml, 'CIB').root as Element, reloads }
   }
   try {
