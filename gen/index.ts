@@ -7,7 +7,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Attributes: () => import('./cluster/attributes.ts').then(one => one.Attributes),
   Controller: () => import('./cluster/controller.ts').then(one => one.Controller),
   NoNeedlessDisruption: () => import('./cluster/disruptions.ts').then(one => one.NoNeedlessDisruption),
-  DryRunHolds: () => import('./cluster/disruptions.ts').then(one => one.DryRunHolds),
+  DryRunHolds: () => import('./cluster/dry-runs.ts').then(one => one.DryRunHolds),
   Executor: () => import('./cluster/executor.ts').then(one => one.Executor),
   FenceHistory: () => import('./cluster/fence-history.ts').then(one => one.FenceHistory),
   FenceScheduler: () => import('./cluster/fence-scheduler.ts').then(one => one.FenceScheduler),

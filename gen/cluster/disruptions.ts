@@ -77,7 +77,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * The fifth guarantee of `cluster/properties`: the cluster disturbs nothing that is healthy.
  *
  * **A healthy resource is stopped, demoted or moved, and a node is fenced, only if the scheduler would do so given the true state of
- * the machines** (`NoNeedlessDisruption`). **Without faults, a change does what its dry run said** (`DryRunHolds`).
+ * the machines** (`NoNeedlessDisruption`). `cluster/dry-runs` has the second half of the guarantee.
  *
  * Assumptions, besides those of `cluster/properties`:
  *
@@ -89,25 +89,24 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
  * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
  * - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
- * - A dry run is made when the cluster is idle, nothing else changes meanwhile, and agents set no new promotion scores or attributes.
  */
 
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:29 */
+/** spec/cluster/disruptions.mu:28 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:34)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:33)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:37)
+ * (spec/cluster/disruptions.mu:36)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -116,13 +115,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:39) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:38) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:41) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:40) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:46) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:45) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -130,34 +129,13 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:164)
+ * (spec/cluster/disruptions.mu:163)
  */
 export type Review = Rec & {
   readonly place: Place
   readonly needless: SortedSet<Disruption>
   readonly rightlyFenced: SortedSet<NodeId>
 }
-
-/**
- * An action that changes the role or the parameters of a resource on a node.
- * (spec/cluster/disruptions.mu:286)
- */
-export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
-
-/**
- * A dry run has predicted these actions, and the change is about to be made.
- * (spec/cluster/disruptions.mu:290)
- */
-export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
-
-/**
- * Something else than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/disruptions.mu:292)
- */
-export type Interfered = Rec & { readonly kind: 'Interfered' }
-
-/** The cluster is idle again after the change. (spec/cluster/disruptions.mu:294) */
-export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const TrueRoleShape: EnumShape = {
   kind: 'enum',
@@ -220,28 +198,6 @@ export const ReviewShape: RecordShape = {
   ],
 }
 
-export const RoleChangeShape: RecordShape = {
-  kind: 'record',
-  name: 'RoleChange',
-  tag: false,
-  fields: [
-    { name: 'node', shape: { kind: 'node' } },
-    { name: 'resource', shape: { kind: 'text' } },
-    { name: 'task', shape: { kind: 'text' } },
-  ],
-}
-
-export const PredictedShape: RecordShape = {
-  kind: 'record',
-  name: 'Predicted',
-  tag: true,
-  fields: [{ name: 'actions', shape: { kind: 'set', of: RoleChangeShape } }],
-}
-
-export const InterferedShape: RecordShape = { kind: 'record', name: 'Interfered', tag: true, fields: [] }
-
-export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'ChangeCompleted', tag: true, fields: [] }
-
 const Instance$ = maker<Instance>('name', 'number')
 const Stops$ = maker<Disruption>('kind', 'node', 'instance')
 const Demotes$ = maker<Disruption>('kind', 'node', 'instance')
@@ -270,9 +226,8 @@ const History$ = maker<History>(
   'cleanedUp',
 )
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
-const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/disruptions.mu:51 */
+/** spec/cluster/disruptions.mu:50 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, 'stop', 'migrate_to')
@@ -280,7 +235,7 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === 'demote' ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:59 */
+/** spec/cluster/disruptions.mu:58 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -290,7 +245,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '64:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '63:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -305,10 +260,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '66:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '65:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '67:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '66:35') })]),
           )
           break matched2
         }
@@ -321,13 +276,13 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:75 */
+/** spec/cluster/disruptions.mu:74 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === 0 &&
     (o.code === o.expected || o.task === 'monitor' && o.interval === 0 && among<number>(o.code, 0, 7, 8))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:79) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:78) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -336,7 +291,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
     : o.code === 7 || !runs(entries) ? 'Inactive' : o.code === 8 || o.task === 'promote' ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:89) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:88) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? 'promote' : role === 'Running' ? 'start' : 'stop',
@@ -355,7 +310,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:105)
+ * (spec/cluster/disruptions.mu:104)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -373,7 +328,7 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:114)
+ * (spec/cluster/disruptions.mu:113)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
@@ -383,7 +338,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:122) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:121) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -395,8 +350,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '131:19').name === r.name &&
-                    itemAt(own.histories, i, '131:55').number === instance.number
+                  i => itemAt(own.histories, i, '130:19').name === r.name &&
+                    itemAt(own.histories, i, '130:55').number === instance.number
                 ),
               ),
             )
@@ -416,8 +371,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '144:30'), known, label),
-                  '144:22',
+                  correct(itemAt(own.histories, at2, '143:30'), known, label),
+                  '143:22',
                 ),
               })
             } else {
@@ -445,13 +400,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:161)
+ * (spec/cluster/disruptions.mu:160)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:166 */
+/** spec/cluster/disruptions.mu:165 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -468,11 +423,11 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '173:19'),
+            itemAt(cib.nodes, h, '172:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '173:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '173:68'))),
+            dropKeys(valueAt(truth, n, '172:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '172:68'))),
           ),
-          '173:7',
+          '172:7',
         ),
       })
     }
@@ -486,15 +441,10 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '181:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '180:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
-}
-
-/** spec/cluster/disruptions.mu:287 */
-export function changesRole(task: string): boolean {
-  return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
 
 export interface NoNeedlessDisruptionConfig {}
@@ -523,7 +473,7 @@ type NoNeedlessDisruptionReading = Reading<NoNeedlessDisruptionConfig, NoNeedles
 type NoNeedlessDisruptionWork = Work<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState>
 
 /** The state before `start`. */
-function freshOfNoNeedlessDisruption(): NoNeedlessDisruptionState {
+function fresh(): NoNeedlessDisruptionState {
   return {
     truth: emptyMap<NodeId, SortedMap<Instance, Condition | null>>(),
     rings: emptyMap<NodeId, number>(),
@@ -538,7 +488,7 @@ function freshOfNoNeedlessDisruption(): NoNeedlessDisruptionState {
 }
 
 /** A state to write to. */
-function copyOfNoNeedlessDisruption(state: NoNeedlessDisruptionState): Open<NoNeedlessDisruptionState> {
+function copy(state: NoNeedlessDisruptionState): Open<NoNeedlessDisruptionState> {
   return {
     truth: state.truth,
     rings: state.rings,
@@ -553,7 +503,7 @@ function copyOfNoNeedlessDisruption(state: NoNeedlessDisruptionState): Open<NoNe
 }
 
 /** Which handler takes an input of this name, or why none does. */
-function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptionWork> {
+function react(name: string): Reaction<NoNeedlessDisruptionWork> {
   return match<string, Reaction<NoNeedlessDisruptionWork>>(name)
     .with('start', () => () => {})
     .with('ConditionChanged', () => (x, { body, at }) => onConditionChanged(x, body as ConditionChanged, at))
@@ -572,7 +522,7 @@ function reactOfNoNeedlessDisruption(name: string): Reaction<NoNeedlessDisruptio
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:202 */
+/** spec/cluster/disruptions.mu:201 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -592,13 +542,13 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:205 */
+/** spec/cluster/disruptions.mu:204 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:206 */
+/** spec/cluster/disruptions.mu:205 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
   const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
@@ -608,7 +558,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
       put(
         state.calls,
         node,
-        mapValues(valueAt(state.calls, node, '209:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+        mapValues(valueAt(state.calls, node, '208:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
       ),
     )
   }
@@ -617,7 +567,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
   state.reviews = x.wrote(8, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:216) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:215) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(9, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -630,7 +580,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:226)
+ * (spec/cluster/disruptions.mu:225)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -663,10 +613,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '236:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '235:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:238 */
+/** spec/cluster/disruptions.mu:237 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(14, disruptionBy(node, job) !== null)) return x.refuse(14) // the action interrupts nothing
@@ -679,12 +629,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(17, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '244:57').needless, action))
+      x.assert(17, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '243:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:251 */
+/** spec/cluster/disruptions.mu:250 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -700,19 +650,19 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:255 */
+/** spec/cluster/disruptions.mu:254 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(19, emptySet<NodeId>())
   state.rebooted = x.wrote(20, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:259 */
+/** spec/cluster/disruptions.mu:258 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:260 */
+/** spec/cluster/disruptions.mu:259 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
@@ -723,16 +673,16 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:264) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:263) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
   if (!x.asked(22, !has(state.unfencing, target))) return x.refuse(22) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '266:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '265:49').rightlyFenced, target)
   x.assert(23, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(24, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:270 */
+/** spec/cluster/disruptions.mu:269 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(25, action === 'reboot')) {
@@ -747,14 +697,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:273 */
+/** spec/cluster/disruptions.mu:272 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(27, get(state.calls, node) !== null)) return x.refuse(27) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(28, has(targets, target))) return x.refuse(28) // the call was no reboot
-    if (x.asked(29, done2 && valueAt(targets, target, '275:17'))) {
+    if (x.asked(29, done2 && valueAt(targets, target, '274:17'))) {
       state.suspects = x.wrote(30, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(31, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -770,56 +720,56 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:247 */
+/** spec/cluster/disruptions.mu:246 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
   state.rebooted = x.wrote(1, without(state.rebooted, machines))
 }
 
-const settingsOfNoNeedlessDisruption: Settings<NoNeedlessDisruptionConfig> = {
+const settings: Settings<NoNeedlessDisruptionConfig> = {
   fields: [],
   defaults: {},
   requires: [],
 }
 
-const sitesOfNoNeedlessDisruption: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 248, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 249, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 203, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 205, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'if', file, line: 208, column: 8, text: 'node in calls' },
-  /* 5 */ { kind: 'assign', file, line: 209, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
-  /* 6 */ { kind: 'assign', file, line: 211, column: 5, text: 'peers[node] := members', field: 'peers' },
-  /* 7 */ { kind: 'assign', file, line: 212, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 8 */ { kind: 'assign', file, line: 213, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 9 */ { kind: 'assign', file, line: 217, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 10 */ { kind: 'assign', file, line: 218, column: 5, text: 'peers := peers - { node }', field: 'peers' },
-  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 12 */ { kind: 'assign', file, line: 220, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 13 */ { kind: 'assign', file, line: 232, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 14 */ { kind: 'when', file, line: 239, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 15 */ { kind: 'when', file, line: 239, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 16 */ { kind: 'when', file, line: 240, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 17 */ { kind: 'assert', file, line: 244, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 18 */ { kind: 'assign', file, line: 253, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 19 */ { kind: 'assign', file, line: 256, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 20 */ { kind: 'assign', file, line: 257, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 21 */ { kind: 'assign', file, line: 261, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 22 */ { kind: 'when', file, line: 265, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 23 */ { kind: 'assert', file, line: 267, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 24 */ { kind: 'assert', file, line: 268, column: 24, text: 'rightly or target not in rebooted' },
-  /* 25 */ { kind: 'if', file, line: 271, column: 8, text: 'action == "reboot"' },
-  /* 26 */ { kind: 'assign', file, line: 271, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 27 */ { kind: 'when', file, line: 274, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 28 */ { kind: 'when', file, line: 274, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 29 */ { kind: 'if', file, line: 275, column: 8, text: 'done and targets[target]' },
-  /* 30 */ { kind: 'assign', file, line: 276, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 31 */ { kind: 'assign', file, line: 277, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 32 */ { kind: 'assign', file, line: 279, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 247, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 248, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 202, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 204, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 207, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 208, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'assign', file, line: 210, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 7 */ { kind: 'assign', file, line: 211, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 8 */ { kind: 'assign', file, line: 212, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 9 */ { kind: 'assign', file, line: 216, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 10 */ { kind: 'assign', file, line: 217, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 11 */ { kind: 'assign', file, line: 218, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 12 */ { kind: 'assign', file, line: 219, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 13 */ { kind: 'assign', file, line: 231, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 14 */ { kind: 'when', file, line: 238, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 15 */ { kind: 'when', file, line: 238, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 239, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 17 */ { kind: 'assert', file, line: 243, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 18 */ { kind: 'assign', file, line: 252, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 19 */ { kind: 'assign', file, line: 255, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 20 */ { kind: 'assign', file, line: 256, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 21 */ { kind: 'assign', file, line: 260, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 22 */ { kind: 'when', file, line: 264, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 23 */ { kind: 'assert', file, line: 266, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 24 */ { kind: 'assert', file, line: 267, column: 24, text: 'rightly or target not in rebooted' },
+  /* 25 */ { kind: 'if', file, line: 270, column: 8, text: 'action == "reboot"' },
+  /* 26 */ { kind: 'assign', file, line: 270, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 27 */ { kind: 'when', file, line: 273, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 28 */ { kind: 'when', file, line: 273, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 29 */ { kind: 'if', file, line: 274, column: 8, text: 'done and targets[target]' },
+  /* 30 */ { kind: 'assign', file, line: 275, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 31 */ { kind: 'assign', file, line: 276, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 32 */ { kind: 'assign', file, line: 278, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
-const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
+const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   state: [
     {
       name: 'truth',
@@ -846,20 +796,20 @@ const rulesOfNoNeedlessDisruption: Rules<NoNeedlessDisruptionConfig, NoNeedlessD
     },
     { name: 'unfencing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
-  fresh: freshOfNoNeedlessDisruption,
-  react: reactOfNoNeedlessDisruption,
+  fresh,
+  react,
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:185 */
+/** spec/cluster/disruptions.mu:184 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'a79d3f80e0dd3e2e9daaf7c6fa908d53bf95c72e0f0634e9ee10efc6afae596e',
-  config: settingsOfNoNeedlessDisruption.fields,
+  hash: '3b9cd212ae987c48c7d87dc73ccdd4e53b88b9d97b3f6c6e27257475eb187697',
+  config: settings.fields,
   phases: [],
-  state: rulesOfNoNeedlessDisruption.state,
+  state: rules.state,
   timers: [],
   receives: [],
   hears: [
@@ -879,157 +829,10 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   ],
   sends: [],
   emits: [],
-  sites: sitesOfNoNeedlessDisruption,
-  rules: rulesOfNoNeedlessDisruption,
-  configure: (self, given) => configure(settingsOfNoNeedlessDisruption, self, given),
-  initial: (context, kept) => firstState(rulesOfNoNeedlessDisruption, context, kept),
-  step: (context, state, input, watch) => takeStep(rulesOfNoNeedlessDisruption, context, state, input, watch),
-  quick: quickStep(rulesOfNoNeedlessDisruption, copyOfNoNeedlessDisruption),
-}
-
-export interface DryRunHoldsConfig {}
-
-export interface DryRunHoldsState {
-  /** The actions of the latest dry run, while its change is in progress, and those of them that have not begun. */
-  readonly predicted: SortedSet<RoleChange> | null
-  readonly outstanding: SortedSet<RoleChange>
-  readonly armed: SortedSet<Named>
-}
-
-type DryRunHoldsGiven = Given<DryRunHoldsConfig>
-type DryRunHoldsReading = Reading<DryRunHoldsConfig, DryRunHoldsState>
-type DryRunHoldsWork = Work<DryRunHoldsConfig, DryRunHoldsState>
-
-/** The state before `start`. */
-function freshOfDryRunHolds(): DryRunHoldsState {
-  return {
-    predicted: null,
-    outstanding: emptySet<RoleChange>(),
-    armed: emptySet(),
-  }
-}
-
-/** A state to write to. */
-function copyOfDryRunHolds(state: DryRunHoldsState): Open<DryRunHoldsState> {
-  return {
-    predicted: state.predicted,
-    outstanding: state.outstanding,
-    armed: state.armed,
-  }
-}
-
-/** Which handler takes an input of this name, or why none does. */
-function reactOfDryRunHolds(name: string): Reaction<DryRunHoldsWork> {
-  return match<string, Reaction<DryRunHoldsWork>>(name)
-    .with('start', () => () => {})
-    .with('Predicted', () => (x, { body, at }) => onPredicted(x, body as Predicted, at))
-    .with('ContactLost', () => (x, { at }) => onContactLostOfDryRunHolds(x, at))
-    .with('Interfered', () => (x, { at }) => onInterfered(x, at))
-    .with('ConditionChanged', () => (x, { body, at }) => onConditionChangedOfDryRunHolds(x, body as ConditionChanged, at))
-    .with('Execute', () => (x, { body, at }) => onExecuteOfDryRunHolds(x, body as Execute, at))
-    .with('ChangeCompleted', () => (x, { at }) => onChangeCompleted(x, at))
-    .otherwise(() => ignoring('not handled here'))
-}
-
-/** spec/cluster/disruptions.mu:302 */
-function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
-  const { state } = x
-  state.predicted = x.wrote(2, actions)
-  state.outstanding = x.wrote(3, actions)
-}
-
-/** A fault ends the comparison. (spec/cluster/disruptions.mu:307) */
-function onContactLostOfDryRunHolds(x: DryRunHoldsWork, node: NodeId): void {
-  forget(x)
-}
-
-/** spec/cluster/disruptions.mu:308 */
-function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
-  forget(x)
-}
-
-/** spec/cluster/disruptions.mu:309 */
-function onConditionChangedOfDryRunHolds(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
-  if (x.asked(4, condition === null)) {
-    forget(x)
-  }
-}
-
-/** spec/cluster/disruptions.mu:312 */
-function onExecuteOfDryRunHolds(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
-  const { state } = x
-  if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
-  const actions = state.predicted
-  if (actions !== null) {
-    if (!x.asked(6, changesRole(job.task))) return x.refuse(6) // no dry run covers the action
-    const action = RoleChange$({ node, resource: job.name, task: job.task })
-    const precedesStop = job.task === 'demote' && has(actions, alter(action, { task: 'stop' }))
-    x.assert(7, 'onlyAsPredicted', has(actions, action) || precedesStop)
-    state.outstanding = x.wrote(8, without(state.outstanding, setOf<RoleChange>([action])))
-  } else {}
-}
-
-/** spec/cluster/disruptions.mu:320 */
-function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
-  const { state } = x
-  x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
-  forget(x)
-}
-
-/** spec/cluster/disruptions.mu:324 */
-function forget(x: DryRunHoldsWork): void {
-  const { state } = x
-  state.predicted = x.wrote(0, null)
-  state.outstanding = x.wrote(1, emptySet<RoleChange>())
-}
-
-const settingsOfDryRunHolds: Settings<DryRunHoldsConfig> = {
-  fields: [],
-  defaults: {},
-  requires: [],
-}
-
-const sitesOfDryRunHolds: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 325, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 326, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 303, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 304, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 310, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 313, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 313, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 317, column: 29, text: 'action in actions or precedesStop' },
-  /* 8 */ { kind: 'assign', file, line: 318, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 321, column: 28, text: 'outstanding == {}' },
-]
-
-const rulesOfDryRunHolds: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
-  state: [
-    { name: 'predicted', shape: { kind: 'option', of: { kind: 'set', of: RoleChangeShape } }, durable: false },
-    { name: 'outstanding', shape: { kind: 'set', of: RoleChangeShape }, durable: false },
-  ],
-  fresh: freshOfDryRunHolds,
-  react: reactOfDryRunHolds,
-  draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
-}
-
-/** spec/cluster/disruptions.mu:296 */
-export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
-  kind: 'monitor',
-  name: 'DryRunHolds',
-  module: 'cluster/disruptions',
-  hash: '0443636184c5cd96ac36fbdbd3ccc071362222759326cc7a47ed85ef4bded0ff',
-  config: settingsOfDryRunHolds.fields,
-  phases: [],
-  state: rulesOfDryRunHolds.state,
-  timers: [],
-  receives: [],
-  hears: [PredictedShape, ContactLostShape, InterferedShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
-  sends: [],
-  emits: [],
-  sites: sitesOfDryRunHolds,
-  rules: rulesOfDryRunHolds,
-  configure: (self, given) => configure(settingsOfDryRunHolds, self, given),
-  initial: (context, kept) => firstState(rulesOfDryRunHolds, context, kept),
-  step: (context, state, input, watch) => takeStep(rulesOfDryRunHolds, context, state, input, watch),
-  quick: quickStep(rulesOfDryRunHolds, copyOfDryRunHolds),
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
 }

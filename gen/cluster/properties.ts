@@ -66,8 +66,7 @@ import { type Ring, RingShape } from '../totem/types.ts'
  * - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
  * ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
  * on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
- * restarted daemon, which follow the startup wait if all daemons have restarted and a node is absent. Where a stop can take longer, or
- * fail, only `loss-policy=fence` meets this.
+ * restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
  * - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
  * - An acknowledged change survives while one disk that stored it does.
  * - A change that adds a node or a satellite is on the disks of a quorum before all members restart. Only full disks can prevent that,
@@ -79,39 +78,39 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
- * (spec/cluster/properties.mu:29)
+ * (spec/cluster/properties.mu:28)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
  * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
- * (spec/cluster/properties.mu:33)
+ * (spec/cluster/properties.mu:32)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/cluster/properties.mu:34 */
+/** spec/cluster/properties.mu:33 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
  * A machine loses its power or is isolated; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
- * (spec/cluster/properties.mu:36)
+ * (spec/cluster/properties.mu:35)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:37 */
+/** spec/cluster/properties.mu:36 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:67)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:66)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:68 */
+/** spec/cluster/properties.mu:67 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:69 */
+/** spec/cluster/properties.mu:68 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -119,19 +118,19 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:70 */
+/** spec/cluster/properties.mu:69 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:72)
+ * (spec/cluster/properties.mu:71)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:176)
+ * open. (spec/cluster/properties.mu:175)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -141,7 +140,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:188)
+ * (spec/cluster/properties.mu:187)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -149,7 +148,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:189 */
+/** spec/cluster/properties.mu:188 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -250,12 +249,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/cluster/properties.mu:39 */
+/** spec/cluster/properties.mu:38 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/cluster/properties.mu:40 */
+/** spec/cluster/properties.mu:39 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -267,7 +266,7 @@ export function activated(
   )
 }
 
-/** spec/cluster/properties.mu:42 */
+/** spec/cluster/properties.mu:41 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -283,12 +282,12 @@ export function deactivated(
   )
 }
 
-/** spec/cluster/properties.mu:45 */
+/** spec/cluster/properties.mu:44 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:178 */
+/** spec/cluster/properties.mu:177 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -335,26 +334,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:51 */
+/** spec/cluster/properties.mu:50 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/cluster/properties.mu:55 */
+/** spec/cluster/properties.mu:54 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/cluster/properties.mu:58 */
+/** spec/cluster/properties.mu:57 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/cluster/properties.mu:59 */
+/** spec/cluster/properties.mu:58 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -367,11 +366,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 52, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 53, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 56, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 58, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 59, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 51, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 52, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 57, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 58, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -387,7 +386,7 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:47 */
+/** spec/cluster/properties.mu:46 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
@@ -454,25 +453,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:96 */
+/** spec/cluster/properties.mu:95 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:97 */
+/** spec/cluster/properties.mu:96 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:98 */
+/** spec/cluster/properties.mu:97 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:99 */
+/** spec/cluster/properties.mu:98 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -481,7 +480,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:104 */
+/** spec/cluster/properties.mu:103 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -491,13 +490,13 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:81 */
+/** spec/cluster/properties.mu:80 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '84:5')
-    at2 = valueAt(state.parents, at2, '85:13')
+    round(turn, 1000000, '83:5')
+    at2 = valueAt(state.parents, at2, '84:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -505,7 +504,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:91)
+ * (spec/cluster/properties.mu:90)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -522,13 +521,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 96, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 97, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 98, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 100, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 101, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 102, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 105, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 95, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 97, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 99, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 100, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 101, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 104, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -542,7 +541,7 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:74 */
+/** spec/cluster/properties.mu:73 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
@@ -612,7 +611,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:118 */
+/** spec/cluster/properties.mu:117 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -631,20 +630,20 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:123 */
+/** spec/cluster/properties.mu:122 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
   state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:127 */
+/** spec/cluster/properties.mu:126 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:128 */
+/** spec/cluster/properties.mu:127 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -659,7 +658,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:133 */
+/** spec/cluster/properties.mu:132 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -673,16 +672,16 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 119, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 121, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 124, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 125, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 5 */ { kind: 'assign', file, line: 127, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 6 */ { kind: 'assert', file, line: 130, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
-  /* 7 */ { kind: 'assign', file, line: 131, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 134, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 9 */ { kind: 'assign', file, line: 135, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 118, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 119, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 120, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 123, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 124, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 5 */ { kind: 'assign', file, line: 126, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 6 */ { kind: 'assert', file, line: 129, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
+  /* 7 */ { kind: 'assign', file, line: 130, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 133, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 9 */ { kind: 'assign', file, line: 134, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -704,7 +703,7 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:111 */
+/** spec/cluster/properties.mu:110 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
@@ -780,7 +779,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:149 */
+/** spec/cluster/properties.mu:148 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -788,12 +787,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:152 */
+/** spec/cluster/properties.mu:151 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:153 */
+/** spec/cluster/properties.mu:152 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -801,13 +800,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:158 */
+/** spec/cluster/properties.mu:157 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:163 */
+/** spec/cluster/properties.mu:162 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -820,13 +819,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:166 */
+/** spec/cluster/properties.mu:165 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '167:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '166:48'), target))
 }
 
-/** spec/cluster/properties.mu:159 */
+/** spec/cluster/properties.mu:158 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -840,15 +839,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 160, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 161, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 150, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 150, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 154, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 155, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 158, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 164, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 167, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 159, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 160, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 149, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 149, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 153, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 154, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 157, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 163, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 166, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -868,7 +867,7 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:141)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:140)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
@@ -935,7 +934,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:195 */
+/** spec/cluster/properties.mu:194 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -944,13 +943,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:198 */
+/** spec/cluster/properties.mu:197 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:199 */
+/** spec/cluster/properties.mu:198 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -963,9 +962,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 196, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 198, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 199, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 195, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 197, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 198, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -981,7 +980,7 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:191 */
+/** spec/cluster/properties.mu:190 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',

@@ -1,7 +1,7 @@
 /// The fifth guarantee of `cluster/properties`: the cluster disturbs nothing that is healthy.
 ///
 /// **A healthy resource is stopped, demoted or moved, and a node is fenced, only if the scheduler would do so given the true state of
-/// the machines** (`NoNeedlessDisruption`). **Without faults, a change does what its dry run said** (`DryRunHolds`).
+/// the machines** (`NoNeedlessDisruption`). `cluster/dry-runs` has the second half of the guarantee.
 ///
 /// Assumptions, besides those of `cluster/properties`:
 ///
@@ -13,7 +13,6 @@
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
 /// - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
-/// - A dry run is made when the cluster is idle, nothing else changes meanwhile, and agents set no new promotion scores or attributes.
 
 use totem/types: Regular
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
@@ -277,52 +276,5 @@ monitor NoNeedlessDisruption {
       rebooted := rebooted + { target }
     }
     calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }
-  }
-}
-
-// ---------------------------------------------------------------- dry runs
-
-/// An action that changes the role or the parameters of a resource on a node.
-type RoleChange = { node: Node, resource: text, task: text }
-fn changesRole(task: text): bool = task in { "start", "stop", "promote", "demote", "migrate_to", "reload-agent" }
-
-/// A dry run has predicted these actions, and the change is about to be made.
-signal Predicted(actions: set<RoleChange>)
-/// Something else than the change has happened: a fault, another command, or a new promotion score.
-signal Interfered
-/// The cluster is idle again after the change.
-signal ChangeCompleted
-
-monitor DryRunHolds {
-  state {
-    /// The actions of the latest dry run, while its change is in progress, and those of them that have not begun.
-    predicted: set<RoleChange>? = None
-    outstanding: set<RoleChange> = {}
-  }
-  on Predicted(actions) at node {
-    predicted := Some(actions)
-    outstanding := actions
-  }
-  /// A fault ends the comparison.
-  on ContactLost at node { forget() }
-  on Interfered at node { forget() }
-  on ConditionChanged(condition) at node {
-    if condition == None { forget() }
-  }
-  on Execute(job) at node {
-    when predicted is Some(actions) and changesRole(job.task) else "no dry run covers the action"
-    let action = RoleChange(node: node, resource: job.name, task: job.task)
-    // The stop of a deleted clone begins with a demotion on every node, also of unpromoted instances.
-    let precedesStop = job.task == "demote" and action with { task: "stop" } in actions
-    assert onlyAsPredicted: action in actions or precedesStop
-    outstanding := outstanding - { action }
-  }
-  on ChangeCompleted at node {
-    assert allAsPredicted: outstanding == {}
-    forget()
-  }
-  routine forget() {
-    predicted := None
-    outstanding := {}
   }
 }

@@ -11,8 +11,7 @@
 /// - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
 ///   ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
 ///   on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
-///   restarted daemon, which follow the startup wait if all daemons have restarted and a node is absent. Where a stop can take longer, or
-///   fail, only `loss-policy=fence` meets this.
+///   restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
 /// - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
 /// - An acknowledged change survives while one disk that stored it does.
 /// - A change that adds a node or a satellite is on the disks of a quorum before all members restart. Only full disks can prevent that,

@@ -18,7 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Predicted, PredictedShape, type RoleChange, changesRole } from '../../cluster/disruptions.ts'
+import { type Predicted, PredictedShape, type RoleChange, changesRole } from '../../cluster/dry-runs.ts'
 import {
   type Answer,
   AnswerShape,
@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '196c6dec5a25de5ba8fe5d980e7590596e6fd0854ce1533cd8f574a23dccd5b7',
+  hash: 'ca36f1141bd67f8f0fcb4e9bfd877676f80d5bb887e45da256d0600416609666',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'df28501abec75603b21d60ccee13bfd35d163a0a5209cc13416c945fa657d3d4',
+  hash: 'a9d55c9fc5f54d31cb7d3f34e88460398cd5f58f0b7900b2987c6ac41647b28d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'a0214794d1c5641e7731e6c4c8d30a2e3d2e5b9ba49b81620e6f44d30a310335',
+  hash: '83775d0c292e7009fed9864a47878317503cfcc8663697c8599d629255cb4576',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,7 +10,7 @@ import { promotable, sized, withAddress } from '../../cluster/models/cibs.ts'
 
 /**
  * A promotable clone, and an address that starts after its promotion.
- * (spec/cluster/models/ordinary-day.mu:20)
+ * (spec/cluster/models/ordinary-day.mu:21)
  */
 export function database(count: number): Cluster {
   return withAddress(promotable(sized(count), false))

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ef95e7141ae8e2bac87a25f4dc597490cc5506016e7b7c9469a214fb9448c3a0',
+  hash: 'cba2d6a995ea9328d0ae01dbfaceda191f316b1d103d34753038d047404ad159',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3cccb8caacfd0869346544ac6aee61bc8f82f767560c19b2fa1f74fe4f2e8f18',
+  hash: '5133b239f55cfb050fd594c307dfade13d9a51819b6495e77e60a261ecdbdb2d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '0a742e09c76447adafa4721a74222de36f871a14e4ecbff2ab0a8c49672734d6',
+  hash: '0b79b6ddf1a9b70f44ffcc9ccf211d22800ed0c896bd592a9eb4261423278914',
   config: settings.fields,
   phases: [],
   state: rules.state,

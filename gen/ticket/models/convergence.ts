@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'bc9fdfd45295bbc7358aca37bdaa7b28b75a0fa8db7898eccb4eeab50a5e28a2',
+  hash: '3e0f7fa50c90334abe31c0920dad33715a8695d57297af153a5a75519196e986',
   config: settings.fields,
   phases: [],
   state: rules.state,

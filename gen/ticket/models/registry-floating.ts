@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '4c9c0a8e402e6f59bb6906d5c81d06f9231a253465d4d8c953aedf8c8c99eba1',
+  hash: '32d13ea1914db55a19514ec4d9b6cad314c3091034251e10c4975f9174866f85',
   config: settings.fields,
   phases: [],
   state: rules.state,

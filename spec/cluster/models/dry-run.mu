@@ -4,7 +4,7 @@ use survival/faults: asRecorded, cleanUpResources
 use survival/fencer: Fencer
 use survival/reaction: executePlan, historyAt, maxTransitions, planOf, storeHistory
 use survival/situation: ClusterState, withNodeFlag
-use cluster/disruptions: Predicted, RoleChange, changesRole
+use cluster/dry-runs: Predicted, RoleChange, changesRole
 use cluster/messages: Clock, Cluster, Planned, RequestAnswered
 use cluster/outcomes: NodeHistory, withOutdatedParameters
 use cluster/models/world: Command, OperatorRequest

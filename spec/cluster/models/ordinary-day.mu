@@ -2,7 +2,8 @@
 /// stopped and started by hand. The models derived from `ClusterGuarantees` (cluster/models/combined-faults) check it under faults.
 
 use cluster/controller: Controller
-use cluster/disruptions: NoNeedlessDisruption, DryRunHolds
+use cluster/disruptions: NoNeedlessDisruption
+use cluster/dry-runs: DryRunHolds
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer

@@ -1,5 +1,5 @@
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
-import { awaitsNodes, inMaintenance, isQuorate } from './daemon-state.ts'
+import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
 import { faultOn, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
@@ -108,7 +108,7 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const faults = [...world.faults].filter(one => one.on.every(inSite))
   // Under these faults the membership may never settle.
   const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
-  if (unsettled || machines.some(inMaintenance) || machines.some(awaitsNodes)) return false
+  if (unsettled || machines.some(inMaintenance)) return false
   const quorate = (): Machine[] => machines.filter(one => isRunning(one, 'node') && isQuorate(one))
   const fenceable = !faults.some(isFencingFault) && reachDevices(site, quorate())
   if (!isRunning(machine, 'node')) return fenceable

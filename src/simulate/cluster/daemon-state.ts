@@ -27,11 +27,6 @@ export function membersAt(machine: Machine): ControllerState['members'] | undefi
   return controllerAt(machine)?.members
 }
 
-/** Whether the node's cluster is starting, and still waits for absent nodes before it probes anything. */
-export function awaitsNodes(machine: Machine): boolean {
-  return controllerAt(machine)?.waits === true
-}
-
 /** Caches the result of `inMaintenance` for the latest CIB of each machine. */
 const maintained = new WeakMap<Machine, { readonly source: string; readonly found: boolean }>()
 

@@ -1,4 +1,4 @@
-import type { RoleChange } from '../../../gen/cluster/disruptions.ts'
+import type { RoleChange } from '../../../gen/cluster/dry-runs.ts'
 import { rec, setOf } from '../../core/value.ts'
 import type { Request } from '../../runtime/protocol/request.ts'
 import type { Json } from '../../trace/values.ts'
@@ -33,7 +33,7 @@ export type Predict = (
   now: number,
 ) => Promise<Prediction | undefined>
 
-/** Feeds `DryRunHolds` of `spec/cluster/disruptions.mu`. */
+/** Feeds `DryRunHolds` of `spec/cluster/dry-runs.mu`. */
 export interface DryRuns {
   /** Sends a request to a node, after a dry run if its cluster is quiet. */
   readonly send: (machine: Machine, body: object) => Promise<Json>

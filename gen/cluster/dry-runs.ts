@@ -1,0 +1,226 @@
+// Written by `npm run gen` from spec/cluster/dry-runs.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, among, emptySet, has, size, without } from '../../src/core/ops.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type ConditionChanged,
+  ConditionChangedShape,
+  type ContactLost,
+  ContactLostShape,
+} from '../cluster/disruptions.ts'
+import { type Execute, ExecuteShape } from '../cluster/messages.ts'
+
+/**
+ * The second half of the fifth guarantee (see `cluster/disruptions`): **without faults, a change does what its dry run said.**
+ *
+ * It assumes that the dry run is made when the cluster is idle, that nothing else changes meanwhile, and that agents set no new promotion
+ * scores or attributes.
+ */
+
+const file = 'spec/cluster/dry-runs.mu'
+
+/** An action that changes the role or the parameters of a resource on a node. (spec/cluster/dry-runs.mu:10) */
+export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
+
+/** A dry run has predicted these actions, and the change is about to be made. (spec/cluster/dry-runs.mu:14) */
+export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
+
+/**
+ * Another event than the change has happened: a fault, another command, or a new promotion score.
+ * (spec/cluster/dry-runs.mu:16)
+ */
+export type Interfered = Rec & { readonly kind: 'Interfered' }
+
+/** The cluster is idle again after the change. (spec/cluster/dry-runs.mu:18) */
+export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
+
+export const RoleChangeShape: RecordShape = {
+  kind: 'record',
+  name: 'RoleChange',
+  tag: false,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'resource', shape: { kind: 'text' } },
+    { name: 'task', shape: { kind: 'text' } },
+  ],
+}
+
+export const PredictedShape: RecordShape = {
+  kind: 'record',
+  name: 'Predicted',
+  tag: true,
+  fields: [{ name: 'actions', shape: { kind: 'set', of: RoleChangeShape } }],
+}
+
+export const InterferedShape: RecordShape = { kind: 'record', name: 'Interfered', tag: true, fields: [] }
+
+export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'ChangeCompleted', tag: true, fields: [] }
+
+const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
+
+/** spec/cluster/dry-runs.mu:11 */
+export function changesRole(task: string): boolean {
+  return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
+}
+
+export interface DryRunHoldsConfig {}
+
+export interface DryRunHoldsState {
+  /** The actions of the latest dry run, while its change is in progress, and those of them that have not begun. */
+  readonly predicted: SortedSet<RoleChange> | null
+  readonly outstanding: SortedSet<RoleChange>
+  readonly armed: SortedSet<Named>
+}
+
+type DryRunHoldsGiven = Given<DryRunHoldsConfig>
+type DryRunHoldsReading = Reading<DryRunHoldsConfig, DryRunHoldsState>
+type DryRunHoldsWork = Work<DryRunHoldsConfig, DryRunHoldsState>
+
+/** The state before `start`. */
+function fresh(): DryRunHoldsState {
+  return {
+    predicted: null,
+    outstanding: emptySet<RoleChange>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: DryRunHoldsState): Open<DryRunHoldsState> {
+  return {
+    predicted: state.predicted,
+    outstanding: state.outstanding,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<DryRunHoldsWork> {
+  return match<string, Reaction<DryRunHoldsWork>>(name)
+    .with('start', () => () => {})
+    .with('Predicted', () => (x, { body, at }) => onPredicted(x, body as Predicted, at))
+    .with('ContactLost', () => (x, { at }) => onContactLost(x, at))
+    .with('Interfered', () => (x, { at }) => onInterfered(x, at))
+    .with('ConditionChanged', () => (x, { body, at }) => onConditionChanged(x, body as ConditionChanged, at))
+    .with('Execute', () => (x, { body, at }) => onExecute(x, body as Execute, at))
+    .with('ChangeCompleted', () => (x, { at }) => onChangeCompleted(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/dry-runs.mu:26 */
+function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
+  const { state } = x
+  state.predicted = x.wrote(2, actions)
+  state.outstanding = x.wrote(3, actions)
+}
+
+/** A fault ends the comparison. (spec/cluster/dry-runs.mu:31) */
+function onContactLost(x: DryRunHoldsWork, node: NodeId): void {
+  forget(x)
+}
+
+/** spec/cluster/dry-runs.mu:32 */
+function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
+  forget(x)
+}
+
+/** spec/cluster/dry-runs.mu:33 */
+function onConditionChanged(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
+  if (x.asked(4, condition === null)) {
+    forget(x)
+  }
+}
+
+/** spec/cluster/dry-runs.mu:36 */
+function onExecute(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
+  const actions = state.predicted
+  if (actions !== null) {
+    if (!x.asked(6, changesRole(job.task))) return x.refuse(6) // no dry run covers the action
+    const action = RoleChange$({ node, resource: job.name, task: job.task })
+    const precedesStop = job.task === 'demote' && has(actions, alter(action, { task: 'stop' }))
+    x.assert(7, 'onlyAsPredicted', has(actions, action) || precedesStop)
+    state.outstanding = x.wrote(8, without(state.outstanding, setOf<RoleChange>([action])))
+  } else {}
+}
+
+/** spec/cluster/dry-runs.mu:44 */
+function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
+  const { state } = x
+  x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
+  forget(x)
+}
+
+/** spec/cluster/dry-runs.mu:48 */
+function forget(x: DryRunHoldsWork): void {
+  const { state } = x
+  state.predicted = x.wrote(0, null)
+  state.outstanding = x.wrote(1, emptySet<RoleChange>())
+}
+
+const settings: Settings<DryRunHoldsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 50, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 27, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 28, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 34, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'when', file, line: 37, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 6 */ { kind: 'when', file, line: 37, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'assert', file, line: 41, column: 29, text: 'action in actions or precedesStop' },
+  /* 8 */ { kind: 'assign', file, line: 42, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 9 */ { kind: 'assert', file, line: 45, column: 28, text: 'outstanding == {}' },
+]
+
+const rules: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
+  state: [
+    { name: 'predicted', shape: { kind: 'option', of: { kind: 'set', of: RoleChangeShape } }, durable: false },
+    { name: 'outstanding', shape: { kind: 'set', of: RoleChangeShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
+}
+
+/** spec/cluster/dry-runs.mu:20 */
+export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
+  kind: 'monitor',
+  name: 'DryRunHolds',
+  module: 'cluster/dry-runs',
+  hash: '80d14edb12e8505331d4e3c1190baa291f085c9dbf8a5b54af5846c3f77c874b',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [PredictedShape, ContactLostShape, InterferedShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
+  sends: [],
+  emits: [],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}
