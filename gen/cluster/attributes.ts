@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f1ec47b3239923d8f0f7a9ef42e2cc049ed010eb44ea680327c51335e5ef7aa1',
+  hash: 'b2c839dd360a8b9d2c534c68f9b30293da2d40ab31f8c9d55c6eb4b86f2e9466',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

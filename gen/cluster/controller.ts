@@ -3002,7 +3002,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'b06e3e0ef8b5e5f63786a1197a4d07ada3d7cd36bc4e549742245225b188342f',
+  hash: 'c0eed01585dd8640918dbb0eb756c558fc122802c83bfd3d023c80cb43f718ee',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -806,7 +806,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '3b9cd212ae987c48c7d87dc73ccdd4e53b88b9d97b3f6c6e27257475eb187697',
+  hash: 'b86a3d99b340b02f8a74cc89614bf46e05765aedfd4bd9126e3028f80b6cf1f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '80d14edb12e8505331d4e3c1190baa291f085c9dbf8a5b54af5846c3f77c874b',
+  hash: '9bea0ba26a78e61e92c15ee67facb6dfeb206495b929086e8d00db71be746860',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '35bea979b8aba91e77c2dc63842319fbf9b49157fbf18ba5fedf80383e7cac4e',
+  hash: 'e9e18c10d86bc7d964cf20819af41d9ca656378aa4f8edacd3ae39de7307fea9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '9d5c3d58f3c16cb420ce1770eb7563fca3ade8e48ec4eaebf37e7582872e74ad',
+  hash: 'ffd184e8c1ace0e54989b33d7d1f5c466d4293b990cdcfdd093993e65760b9f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

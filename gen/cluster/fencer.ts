@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '93e4e432b7c96b1c87e2b90da535e721161b05788977a1c9383f8379f996cf95',
+  hash: '934fb0f08618d1281711ad58eeab8d90c07539d4f15aec7436d14f0e9cf78126',
   config: settings.fields,
   phases: [],
   state: rules.state,

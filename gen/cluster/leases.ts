@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'cbc8f1b93faef0cd678cb1fd943b90dc4fe484a4bc4437f5a4b8eaeb63711986',
+  hash: 'f59cc9399aa8eb707830d8162ea25145c36c3c989bae462dbc236d2cc8b9e19c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '0309f230f312d03bb6b32a37e71d794263c95a2005203b40872eb5927f95177b',
+  hash: '90604dad605a1a43050cb2ab9d579017cf4b05d1ba880ef4c3f3912518849a5f',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

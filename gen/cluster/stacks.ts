@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'b2839ab49c8c446fbecbd10d1d62481610fe8225f918543e8fc84ca4cf209f5d',
+  hash: '25d2a5698f61a74c73c0f5b2050fc706676e5b13062a4fca0fc88757840f8b49',
   config: settings.fields,
   phases: [],
   state: rules.state,

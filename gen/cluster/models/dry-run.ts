@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'ca36f1141bd67f8f0fcb4e9bfd877676f80d5bb887e45da256d0600416609666',
+  hash: '53f819d7a93d058968d2957f2982dac4a87698c41c02bcd06b737430bb58b1c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'a9d55c9fc5f54d31cb7d3f34e88460398cd5f58f0b7900b2987c6ac41647b28d',
+  hash: 'f2aae45cfc325fa325613b51cc3533e49afeb19ac50ba8817012ebf3e6930437',
   config: settings.fields,
   phases: [],
   state: rules.state,

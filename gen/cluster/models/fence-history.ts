@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '6fac09c141cfd5b20cc4c3068809ba50cad496f11cf7db4f9425562b65c68d14',
+  hash: 'd732cbb5d6ac238e12f24315c759deaef7b6e09b3800ea10d03002f8504b0cec',
   config: settings.fields,
   phases: [],
   state: rules.state,

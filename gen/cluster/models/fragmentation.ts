@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'cbfc52280cbc99f3dd6b66768d147e540afaf3d06b6848433bfb841f84d4ecc5',
+  hash: 'e4acbd4d127cca6310ef86ab833edf95b871e595057fc53874e07345e02ab61b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '83775d0c292e7009fed9864a47878317503cfcc8663697c8599d629255cb4576',
+  hash: '16044d3aeb7150fd0c97bc6e1e23f8e8259ecbb35e3b60a6f6b8e9d48311b455',
   config: settings.fields,
   phases: [],
   state: rules.state,

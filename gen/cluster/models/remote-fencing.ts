@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'cba2d6a995ea9328d0ae01dbfaceda191f316b1d103d34753038d047404ad159',
+  hash: 'dcf7130ac578733d47078b21dda2aa1688a19e027d29bbe6e8bc00157495342c',
   config: settings.fields,
   phases: [],
   state: rules.state,

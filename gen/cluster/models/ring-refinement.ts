@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '5133b239f55cfb050fd594c307dfade13d9a51819b6495e77e60a261ecdbdb2d',
+  hash: '983496ec2519c68ac4e55dcca9b64b802780012f5a9752574fdf86bc55085e6a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '0b79b6ddf1a9b70f44ffcc9ccf211d22800ed0c896bd592a9eb4261423278914',
+  hash: '89dc4d7a9b5dae8b3b593a643389a1695e1506d6ec866e669e7faf1b7ac635c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

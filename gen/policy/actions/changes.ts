@@ -9,7 +9,7 @@ import type { Cause } from '../../policy/actions/causes.ts'
 import { cancelMonitor, cancellationOf, enabled } from '../../policy/actions/recurring.ts'
 import { requireUnfencing } from '../../policy/actions/unfencing.ts'
 import type { Change, History, Outcome, ResourceEntry } from '../../policy/cib.ts'
-import { type Bond, type End, type Resource, type Work_, allNamed, available, promoted } from '../../policy/state.ts'
+import { type Bond, type End, type Resource, type Work_, allNamed, available } from '../../policy/state.ts'
 import { failureTimeoutOf, unexpiredFailCount } from '../../policy/unpack/failures.ts'
 import { isCancelled, lastStartIndex } from '../../policy/unpack/history.ts'
 import { type Reading_, effectiveExitCode, expiryOf } from '../../policy/unpack/operations.ts'
@@ -146,13 +146,13 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:5'), { starting: true }), '71:5'),
     })
-    if (resource.role === promoted) {
+    if (resource.parent !== null) {
       work2 = reloadOrRestart(work2, r, h, 'Restarting')
     }
   }
   const since = lastStartIndex(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '78:25'), '78:9').task === 'stop' &&
+    itemAt(history.outcomes, int(since - 1, '79:25'), '79:9').task === 'stop' &&
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work2
   }
@@ -169,8 +169,8 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
     }
   }
   for (const i of indices(history.outcomes).items) {
-    if (i >= since && !isCancelled(history.outcomes, itemAt(history.outcomes, i, '86:56'))) {
-      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '87:38'))
+    if (i >= since && !isCancelled(history.outcomes, itemAt(history.outcomes, i, '87:56'))) {
+      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '88:38'))
     }
   }
   return work2
@@ -178,12 +178,12 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/actions/changes.mu:93)
+ * (spec/policy/actions/changes.mu:94)
  */
 export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '94:6').failed ||
-    itemAt(given2.hosts, h, '94:35').unclean ||
-    !itemAt(given2.hosts, h, '94:65').online) {
+  if (itemAt(given2.resources, r, '95:6').failed ||
+    itemAt(given2.hosts, h, '95:35').unclean ||
+    !itemAt(given2.hosts, h, '95:65').online) {
     return given2
   }
   const work = orderTasks(ensureAction(given2, r, taskKey('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -192,12 +192,12 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:103)
+ * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:104)
  */
 export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '104:18')
+  const resource = itemAt(given2.resources, r, '105:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '106:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '107:43').maintenance)) {
     return cancelAfterStop(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -218,7 +218,7 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:130)
+ * (spec/policy/actions/changes.mu:131)
  */
 export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
@@ -226,7 +226,7 @@ export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:135) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:136) */
 export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
@@ -237,16 +237,16 @@ export function cancelAfterStop(given2: Work_, r: number, h: number, interval: n
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:141) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:142) */
 export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '144:8').removed) {
+    if (itemAt(work2.resources, r, '145:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '146:12').online &&
+        if (itemAt(work2.hosts, h, '147:12').online &&
           unexpiredFailCount(work2, r, h, failureTimeoutOf(work2, r)).count > 0) {
           const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
           work2 = addOrdering(
@@ -264,7 +264,7 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
- * (spec/policy/actions/changes.mu:156)
+ * (spec/policy/actions/changes.mu:157)
  */
 export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -272,17 +272,17 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '160:5'), { anew: true }), '160:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '161:5'), { anew: true }), '161:5'),
     })
     return work
   }
   return reloadOrRestart(given2, r, h, o.parameters)
 }
 
-/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:167) */
+/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:168) */
 export function reloadOrRestart(given2: Work_, r: number, h: number, change: Change): Work_ {
   const reloads = change === 'Reloadable'
-  const work = itemAt(given2.resources, r, '169:17').device
+  const work = itemAt(given2.resources, r, '170:17').device
     ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -292,10 +292,10 @@ export function reloadOrRestart(given2: Work_, r: number, h: number, change: Cha
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:176)
+ * (spec/policy/actions/changes.mu:177)
  */
 export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '177:18')
+  const resource = itemAt(given2.resources, r, '178:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

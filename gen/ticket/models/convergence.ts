@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '3e0f7fa50c90334abe31c0920dad33715a8695d57297af153a5a75519196e986',
+  hash: '87d904ef6e0374db9bc45a976aa8c3735ecad0af7461b2c8528ad423453c3ba2',
   config: settings.fields,
   phases: [],
   state: rules.state,

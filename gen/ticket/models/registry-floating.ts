@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '32d13ea1914db55a19514ec4d9b6cad314c3091034251e10c4975f9174866f85',
+  hash: '669ceaf8d1b5ed8870d61660dbd37e281d579a9bef0947bb2e0ca23190035cde',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,7 +8,7 @@ use policy/unpack/failures: failureTimeoutOf, unexpiredFailCount
 use policy/unpack/history: isCancelled, lastStartIndex
 use policy/unpack/operations: HistoryReplay, expiryOf, effectiveExitCode
 use policy/actions/recurring: cancelMonitor, cancellationOf, enabled
-use policy/state: promoted, OrderingFlag, Resource, SchedulerState, allNamed, available
+use policy/state: OrderingFlag, Resource, SchedulerState, allNamed, available
 use policy/actions/unfencing: requireUnfencing
 
 /// How a recorded digest compares with the digest of the current parameters.
@@ -69,8 +69,9 @@ fn checkHistory(inout work: SchedulerState, r: int, h: int, history: History) {
   if agentChanged {
     work := scheduleHistoryDeletion(ensureAction(work, r, taskKey(Stop), Some(h), false).work, r, h)
     work.resources[r].startPending := true
-    // The forced stop alone would leave the promotion optional, although the monitor of the promoted role follows the start.
-    if resource.role == promoted { work := reloadOrRestart(work, r, h, Restarting) }
+    // The forced stop alone would leave an instance's start optional at first. Its promotion would then be omitted, and a dependent
+    // resource could plan a migration that waits for its own stop.
+    if resource.parent != None { work := reloadOrRestart(work, r, h, Restarting) }
   }
   let since = lastStartIndex(history.entries)
   // Skip a history that ends stopped: no start follows the stop, and no result of OCF_SUCCESS (0) or OCF_RUNNING_PROMOTED (8).

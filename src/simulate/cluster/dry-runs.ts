@@ -17,6 +17,7 @@ export interface Prediction {
     readonly from?: readonly string[]
     readonly nodes: readonly string[]
   }[]
+  readonly interim?: readonly { readonly resource: string; readonly node: string; readonly promoted: boolean }[]
   readonly resources: Readonly<Record<string, { readonly promoted?: readonly string[] }>>
 }
 
@@ -132,8 +133,15 @@ function checkedRequest({ primitives }: Site, body: object): CheckedRequest | un
 }
 
 /** The actions that the lines of a dry run stand for. The restart of a promoted instance includes its demotion and promotion. */
-function actionsOf({ changes, resources }: Prediction, machines: readonly Machine[]): RoleChange[] {
-  return changes.flatMap(({ what, resource, from = [], nodes }) => {
+function actionsOf({ changes, interim = [], resources }: Prediction, machines: readonly Machine[]): RoleChange[] {
+  const passing = interim.flatMap(({ resource, node, promoted }): Prediction['changes'] =>
+    (promoted ? (['Promote', 'Demote'] as const) : (['Start', 'Stop'] as const)).map(what => ({
+      what,
+      resource,
+      nodes: [node],
+    })),
+  )
+  return [...changes, ...passing].flatMap(({ what, resource, from = [], nodes }) => {
     const on = (names: readonly string[], ...tasks: string[]): RoleChange[] =>
       machines
         .filter(one => names.includes(one.name))

@@ -40,9 +40,17 @@ export interface Proposal {
   readonly cleanup?: { readonly resources: readonly string[]; readonly node?: string | undefined }
 }
 
+export interface InterimRole {
+  readonly resource: string
+  readonly node: string
+  readonly promoted: boolean
+}
+
 export interface DryRun extends Exposure {
   readonly fenced: readonly string[]
   readonly changes: readonly PlacementChange[]
+  /** Roles that a resource would have only for a moment, until a later transition takes them back. */
+  readonly interim: readonly InterimRole[]
   /** Why enabled resources would not run, and other effects that the operator probably does not intend. */
   readonly warnings: readonly string[]
   /** The placement after the change. */
@@ -69,13 +77,18 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
   const resources = placementsByResource(scene.survey, subject)
   const known = warningsOf(before)
   const kept = unstoppedOrphans(present, after)
+  const interim = interimRoles(present, resources, deeds, subject)
   return {
+    interim,
     fenced: [
       ...new Set(deeds.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : []))),
     ],
     changes: changesOf(present, resources, deeds, subject).filter(one => !kept.includes(one.resource)),
     warnings: [
       ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== 'Rests'),
+      ...interim.map(
+        one => `${one.resource} would be ${one.promoted ? 'promoted' : 'started'} on ${one.node} for a moment.`,
+      ),
       ...kept.map(name => `${name} stays active, although it is no longer configured.`),
     ],
     resources,
@@ -193,6 +206,15 @@ function changesOf(
     ...inPlace('Restart', 'stop'),
     ...inPlace('Reload', 'reload'),
   ]
+}
+
+function interimRoles(before: Placements, after: Placements, deeds: readonly Deed[], subject: Subject): InterimRole[] {
+  return deeds.flatMap(one => {
+    if (one.kind !== 'Runs' || (one.job.task !== 'start' && one.job.task !== 'promote')) return []
+    const [resource, node, promoted] = [one.job.name, subject.node(one.host), one.job.task === 'promote']
+    const lasting = [before, after].some(all => all[resource]?.[promoted ? 'promoted' : 'on']?.includes(node))
+    return lasting || !Object.hasOwn(after, resource) ? [] : { resource, node, promoted }
+  })
 }
 
 /** Removed resources are not stopped in maintenance mode, or with `stop-orphan-resources=false`. */
