@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'b2c839dd360a8b9d2c534c68f9b30293da2d40ab31f8c9d55c6eb4b86f2e9466',
+  hash: 'f3947e44373a03481edf29f795d56a2fe7248f091af14d9c6385116f1aad7f94',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

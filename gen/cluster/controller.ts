@@ -236,6 +236,7 @@ import {
   fencingIn,
   hostOf,
   isUnblocked,
+  promotingAfterProbes,
   readySteps,
   runScheduler,
   unabortable,
@@ -2184,7 +2185,7 @@ function computeTransition(x: ControllerWork): void {
   state.stale = x.wrote(98, false)
   const assumed = assumingPromoted(cib)
   const transition = runScheduler(urgent ? assumingActive(assumed) : assumed)
-  const all = afterOpposites(canonicalSteps(transition), cib)
+  const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
   state.steps = x.wrote(99, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
   if (x.asked(100, state.waits)) {
     state.steps = x.wrote(101, withoutStartupFencing(state.steps, cib))
@@ -3002,7 +3003,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'c0eed01585dd8640918dbb0eb756c558fc122802c83bfd3d023c80cb43f718ee',
+  hash: '677386cf1647883d7423800e979796f6b3808928eef3ec75f8c923ed9631d454',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

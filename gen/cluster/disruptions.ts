@@ -806,7 +806,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'b86a3d99b340b02f8a74cc89614bf46e05765aedfd4bd9126e3028f80b6cf1f0',
+  hash: '828be43af23a5d3ea733a022c6cd56916c27958e84caba667acf6631a805d3f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '9bea0ba26a78e61e92c15ee67facb6dfeb206495b929086e8d00db71be746860',
+  hash: '33947f7a0ca6da9cb1e3592529b246cc4b6767e8c48ba74569991dfa51e36318',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -459,7 +459,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'e9e18c10d86bc7d964cf20819af41d9ca656378aa4f8edacd3ae39de7307fea9',
+  hash: 'd76d14c004be5a7b4bea54e54583bf11c9c287593f5c100c9f48c483f27b4237',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'ffd184e8c1ace0e54989b33d7d1f5c466d4293b990cdcfdd093993e65760b9f5',
+  hash: '3f7d426ae77564dae88f5b1e7f68571ded1b35de5fe972831a0f6c2cf1d35411',
   config: settings.fields,
   phases: [],
   state: rules.state,

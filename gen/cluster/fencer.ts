@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '934fb0f08618d1281711ad58eeab8d90c07539d4f15aec7436d14f0e9cf78126',
+  hash: '06564273e78afbf22a13d7414cf3ddcba774d953007941093a8f6f34e954b0b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

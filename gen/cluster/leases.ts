@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'f59cc9399aa8eb707830d8162ea25145c36c3c989bae462dbc236d2cc8b9e19c',
+  hash: '2b571ad48e04d73c37a555c5195be79d827e618b6243e89e88884a330fc9db06',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,8 +1,8 @@
 // Written by `npm run gen` from spec/cluster/probes-first.mu. Do not edit.
 
-import { emptySet, has, pairs, size, union } from '../../src/core/ops.ts'
+import { dropKeys, emptySet, given, has, pairs, size, union } from '../../src/core/ops.ts'
 import { type SortedMap, setOf } from '../../src/core/value.ts'
-import { type Step, necessaryFor, probedResource, taskOf } from '../cluster/steps.ts'
+import { type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
 import type { Work_ } from '../policy/state.ts'
 
@@ -13,13 +13,13 @@ import type { Work_ } from '../policy/state.ts'
  * that depend on it, move others to make room for it, or promote a second instance. The scheduler orders only some of those actions
  * after the probe. The controller therefore runs such a graph's probes alone, and then computes another transition.
  *
- * `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`, and `PairPrimaryRestarts`
- * (cluster/models/combined-faults) as `once`.
+ * `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`.
  */
 
 /**
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
+ * Probes that follow an unfencing are not waited for, since it may fail for ever. `promotingAfterProbes` still covers them.
  * (spec/cluster/probes-first.mu:16)
  */
 export function probesFirst(
@@ -27,18 +27,31 @@ export function probesFirst(
   work: Work_,
   likelyActive: boolean,
 ): SortedMap<number, Step> {
-  const probes = setOf<number>(pairs(steps).filter(([id, s]) => probedResource(s) !== null).map(([id, s]) => id))
+  const afterFencing = withSuccessors(
+    steps,
+    setOf<number>(pairs(steps).filter(([id, s]) => s.deed.kind === 'Fences').map(([id, s]) => id)),
+  )
+  const probes = setOf<number>(
+    pairs(dropKeys(steps, afterFencing)).filter(([id2, s2]) => probedResource(s2) !== null).map(([id2, s2]) => id2),
+  )
   if (size(probes) === 0 ||
     !work.options.quorate && work.options.policy !== 'Freeze' && work.options.policy !== 'Ignore') {
     return steps
   }
   const harmless = likelyActive ? setOf<string>(['', 'monitor']) : setOf<string>(['', 'monitor', 'start'])
-  if (steps.values.every(s2 => has(harmless, taskOf(s2)))) {
+  if (steps.values.every(s3 => has(harmless, taskOf(s3)))) {
     return steps
   }
   const names = withoutTicket(work.cib)
   return necessaryFor(
     steps,
-    union(probes, setOf<number>(pairs(steps).filter(([id2, s3]) => isUrgent(s3, names)).map(([id2, s3]) => id2))),
+    union(
+      probes,
+      setOf<number>(
+        pairs(steps).filter(
+          ([id3, s4]) => isUrgent(s4, names) && !given(s4.deed, it => it.kind === 'Fences' && it.action === 'on')
+        ).map(([id3, s4]) => id3),
+      ),
+    ),
   )
 }

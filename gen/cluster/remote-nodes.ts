@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '90604dad605a1a43050cb2ab9d579017cf4b05d1ba880ef4c3f3912518849a5f',
+  hash: '03c001d6aaa2f2785a81589149d681116a717ada891bcaf116a2eeb12e29d1e7',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '25d2a5698f61a74c73c0f5b2050fc706676e5b13062a4fca0fc88757840f8b49',
+  hash: 'cea309c423190e1f31352117937bdb7bfe6a689c06969b966d084d28945a2f79',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -12,6 +12,7 @@ import {
   indices,
   keepKeys,
   keysOf,
+  mapValues,
   meets,
   only,
   pairs,
@@ -303,7 +304,32 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:116) */
+/**
+ * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
+ * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
+ * (spec/cluster/steps.mu:117)
+ */
+export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
+  return mapValues(
+    steps,
+    s => given(
+      s.deed,
+      it =>
+        it.kind === 'Runs' && it.job.task === 'promote'
+          ? alter(s, {
+              after: union(
+                s.after,
+                setOf<number>(
+                  pairs(steps).filter(([p, other]) => probedResource(other) === it.job.name).map(([p, other]) => p),
+                ),
+              ),
+            })
+          : s,
+    ),
+  )
+}
+
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:127) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -317,13 +343,13 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:122) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:133) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '125:3')
+    round(turn, limit, '136:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
@@ -332,17 +358,17 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
 
 /**
  * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:133)
+ * (spec/cluster/steps.mu:144)
  */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   let kept: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '136:3')
+    round(turn, limit, '147:3')
     let before2: SortedSet<number> = emptySet<number>()
     for (const id of more.items) {
-      before2 = union(before2, valueAt(steps, id, '138:41').after)
+      before2 = union(before2, valueAt(steps, id, '149:41').after)
     }
     more = only(without(before2, kept), id2 => has(steps, id2))
     kept = union(kept, more)
@@ -351,7 +377,7 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:145 */
+/** spec/cluster/steps.mu:156 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -366,7 +392,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
  * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
- * partition, so it is only stopped. (spec/cluster/steps.mu:156)
+ * partition, so it is only stopped. (spec/cluster/steps.mu:167)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -394,12 +420,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:175 */
+/** spec/cluster/steps.mu:186 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:178) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:189) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -423,7 +449,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:188)
+ * (spec/cluster/steps.mu:199)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -444,7 +470,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:202)
+ * find a resource to stop. (spec/cluster/steps.mu:213)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -458,7 +484,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:210 */
+/** spec/cluster/steps.mu:221 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -473,19 +499,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '221:56').name,
+    name: itemAt(work.resources, r, '232:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '222:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '233:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '223:54').name,
+    name: itemAt(work.resources, r, '234:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:232) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:243) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -498,10 +524,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:247 */
+/** spec/cluster/steps.mu:258 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '248:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '249:15')
+  const resource = itemAt(work.resources, r, '259:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '260:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -519,7 +545,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:266)
+ * (spec/cluster/steps.mu:277)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {

@@ -4,17 +4,18 @@
 /// that depend on it, move others to make room for it, or promote a second instance. The scheduler orders only some of those actions
 /// after the probe. The controller therefore runs such a graph's probes alone, and then computes another transition.
 ///
-/// `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`, and `PairPrimaryRestarts`
-/// (cluster/models/combined-faults) as `once`.
+/// `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`.
 
 use policy/state: SchedulerState
-use cluster/steps: Step, probedResource, taskOf, necessaryFor
+use cluster/steps: Step, probedResource, taskOf, necessaryFor, withSuccessors
 use cluster/ticket-loss: isUrgent, withoutTicket
 
 /// The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
 /// is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
+/// Probes that follow an unfencing are not waited for, since it may fail for ever. `promotingAfterProbes` still covers them.
 fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool): map<int, Step> {
-  let probes = { id for id, s in steps where probedResource(s) != None }
+  let afterFencing = withSuccessors(steps, { id for id, s in steps where s.command is FenceNode(_, _) })
+  let probes = { id for id, s in steps - afterFencing where probedResource(s) != None }
   if probes == {}
     or not work.options.quorate and work.options.noQuorumPolicy != Freeze and work.options.noQuorumPolicy != Ignore {
     return steps
@@ -22,5 +23,8 @@ fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool):
   let harmless = if likelyActive then { "", "monitor" } else { "", "monitor", "start" }
   if forall _, s in steps: taskOf(s) in harmless { return steps }
   let names = withoutTicket(work.cib)
-  return necessaryFor(steps, probes + { id for id, s in steps where isUrgent(s, names) })
+  return necessaryFor(
+    steps,
+    probes + { id for id, s in steps where isUrgent(s, names) and not s.command is FenceNode(_, "on") }
+  )
 }

@@ -112,6 +112,17 @@ fn taskOf(step: Step): text = match step.command {
 }
 fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.command is RunOperation(_, _)]
 
+/// Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
+/// that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
+fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
+  {
+    id: match s.command {
+      RunOperation(_, job) where job.task == "promote" =>
+        s with { after: s.after + { p for p, other in steps where probedResource(other) == Some(job.name) } }
+      _ => s
+    }
+    for id, s in steps
+  }
 /// The resource that a step probes, if it is a probe.
 fn probedResource(step: Step): text? = match step.command {
   RunOperation(_, job) where isProbe(job) => Some(job.name)

@@ -37,7 +37,6 @@ const withdrawn: Readonly<Record<string, readonly string[]>> = {
     'stopAgain',
   ],
   'cluster/reload': ['instanceOf', 'isOutdated', 'outdatedOn', 'withReloads', 'reloading'],
-  'cluster/steps': ['promotingAfterProbes'],
 }
 
 test('every name of the last release can still be used from its module', { timeout: minutes }, async () => {

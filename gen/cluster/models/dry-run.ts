@@ -243,7 +243,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '53f819d7a93d058968d2957f2982dac4a87698c41c02bcd06b737430bb58b1c5',
+  hash: '9a1b9249dca55fa7f5f6393ea4249befd2f8e72bc48f48c104f153899dad01e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'f2aae45cfc325fa325613b51cc3533e49afeb19ac50ba8817012ebf3e6930437',
+  hash: '4f29457709b36dbd7086858567cb3a7adb995a3e99d3c0bc907b8120f2fc5973',
   config: settings.fields,
   phases: [],
   state: rules.state,

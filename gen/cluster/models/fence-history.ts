@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd732cbb5d6ac238e12f24315c759deaef7b6e09b3800ea10d03002f8504b0cec',
+  hash: 'e80d5615552166ad5df24b4a7992f33cdc4ad460a7e37402e835676044030c39',
   config: settings.fields,
   phases: [],
   state: rules.state,

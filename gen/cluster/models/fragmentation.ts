@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'e4acbd4d127cca6310ef86ab833edf95b871e595057fc53874e07345e02ab61b',
+  hash: 'd916c4824b8abf53a685d7ef42b61633af2f2052012fa25ad0e6793ed1909495',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '16044d3aeb7150fd0c97bc6e1e23f8e8259ecbb35e3b60a6f6b8e9d48311b455',
+  hash: '267d1a9f4c3473b64580830f0c998d7c89a39b7d441339333c72ca0afa24b7a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'dcf7130ac578733d47078b21dda2aa1688a19e027d29bbe6e8bc00157495342c',
+  hash: 'f6a0207d60056faca936b205879db38a50054900f9c5fbd672ebe54d6a81a504',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '983496ec2519c68ac4e55dcca9b64b802780012f5a9752574fdf86bc55085e6a',
+  hash: '4406fb2ddbbc7c8d3afcab5973f24ddc4ac0c277607bca7369d43652e980f7b7',
   config: settings.fields,
   phases: [],
   state: rules.state,

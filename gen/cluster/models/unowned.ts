@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '89dc4d7a9b5dae8b3b593a643389a1695e1506d6ec866e669e7faf1b7ac635c1',
+  hash: 'cb2f394b21b4a7e87afa41d077f021cf43d34033e48f30e75a11589d7e8720a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -138,13 +138,16 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
   }
   const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '64:36'), history)
   if (!includes(resource.active, h)) {
-    work2 = agentChanged ? scheduleHistoryDeletion(work2, r, h) : work2
+    const shared = allNamed(work2, history.name).items.some(
+      i => !itemAt(work2.resources, i, '68:53').unique && includes(itemAt(work2.resources, i, '68:87').active, h)
+    )
+    work2 = agentChanged && !shared ? scheduleHistoryDeletion(work2, r, h) : work2
     return work2
   }
-  if (agentChanged) {
+  if (agentChanged && resource.managed) {
     work2 = scheduleHistoryDeletion(ensureAction(work2, r, taskKey('Stop'), h, false).work, r, h)
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:5'), { starting: true }), '71:5'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '74:5'), { starting: true }), '74:5'),
     })
     if (resource.parent !== null) {
       work2 = reloadOrRestart(work2, r, h, 'Restarting')
@@ -152,7 +155,7 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
   }
   const since = lastStartIndex(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '79:25'), '79:9').task === 'stop' &&
+    itemAt(history.outcomes, int(since - 1, '82:25'), '82:9').task === 'stop' &&
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work2
   }
@@ -168,9 +171,9 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
       break matched
     }
   }
-  for (const i of indices(history.outcomes).items) {
-    if (i >= since && !isCancelled(history.outcomes, itemAt(history.outcomes, i, '87:56'))) {
-      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i, '88:38'))
+  for (const i2 of indices(history.outcomes).items) {
+    if (i2 >= since && !isCancelled(history.outcomes, itemAt(history.outcomes, i2, '90:56'))) {
+      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i2, '91:38'))
     }
   }
   return work2
@@ -178,12 +181,12 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/actions/changes.mu:94)
+ * (spec/policy/actions/changes.mu:97)
  */
 export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '95:6').failed ||
-    itemAt(given2.hosts, h, '95:35').unclean ||
-    !itemAt(given2.hosts, h, '95:65').online) {
+  if (itemAt(given2.resources, r, '98:6').failed ||
+    itemAt(given2.hosts, h, '98:35').unclean ||
+    !itemAt(given2.hosts, h, '98:65').online) {
     return given2
   }
   const work = orderTasks(ensureAction(given2, r, taskKey('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -192,12 +195,12 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:104)
+ * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:107)
  */
 export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '105:18')
+  const resource = itemAt(given2.resources, r, '108:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '107:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '110:43').maintenance)) {
     return cancelAfterStop(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -218,7 +221,7 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:131)
+ * (spec/policy/actions/changes.mu:134)
  */
 export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
@@ -226,7 +229,7 @@ export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:136) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:139) */
 export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
@@ -237,16 +240,16 @@ export function cancelAfterStop(given2: Work_, r: number, h: number, interval: n
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:142) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:145) */
 export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '145:8').removed) {
+    if (itemAt(work2.resources, r, '148:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '147:12').online &&
+        if (itemAt(work2.hosts, h, '150:12').online &&
           unexpiredFailCount(work2, r, h, failureTimeoutOf(work2, r)).count > 0) {
           const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
           work2 = addOrdering(
@@ -264,7 +267,7 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
- * (spec/policy/actions/changes.mu:157)
+ * (spec/policy/actions/changes.mu:160)
  */
 export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -272,17 +275,17 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '161:5'), { anew: true }), '161:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '164:5'), { anew: true }), '164:5'),
     })
     return work
   }
   return reloadOrRestart(given2, r, h, o.parameters)
 }
 
-/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:168) */
+/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:171) */
 export function reloadOrRestart(given2: Work_, r: number, h: number, change: Change): Work_ {
   const reloads = change === 'Reloadable'
-  const work = itemAt(given2.resources, r, '170:17').device
+  const work = itemAt(given2.resources, r, '173:17').device
     ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -292,10 +295,10 @@ export function reloadOrRestart(given2: Work_, r: number, h: number, change: Cha
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:177)
+ * (spec/policy/actions/changes.mu:180)
  */
 export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '178:18')
+  const resource = itemAt(given2.resources, r, '181:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

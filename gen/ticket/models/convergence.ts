@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '87d904ef6e0374db9bc45a976aa8c3735ecad0af7461b2c8528ad423453c3ba2',
+  hash: '24e1a7ac7d351b8376d9d7c99008073820fcbaac815dbba655be75b8449e5e33',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '669ceaf8d1b5ed8870d61660dbd37e281d579a9bef0947bb2e0ca23190035cde',
+  hash: 'e99e9ecaf2e9229cd4f8e31291dbe61337c451d71342f979c1bfa026cec91d11',
   config: settings.fields,
   phases: [],
   state: rules.state,

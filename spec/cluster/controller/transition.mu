@@ -18,8 +18,8 @@ use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, unabortable,
-  withoutDoubtfulStarts
+use cluster/steps: canonicalSteps, promotingAfterProbes, runScheduler, fencingIn, hostOf, isUnblocked, readySteps,
+  unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
@@ -176,7 +176,7 @@ part of Controller {
     aborted := false
     let assumed = assumingPromoted(cib)
     let transition = runScheduler(if urgent then assumingActive(assumed) else assumed)
-    let all = afterOpposites(canonicalSteps(transition), cib)
+    let all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
     steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }

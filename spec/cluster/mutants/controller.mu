@@ -140,6 +140,7 @@ mutant DemotionDropsReload of Controller on ChangeDemotes {
 
 /// A promotion does not wait for the probes on other nodes.
 mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
+  change `promotingAfterProbes(canonicalSteps(transition))` to `canonicalSteps(transition)`
   change `if not urgent { steps := probesFirst` to `if false { steps := probesFirst`
   caught by once
 }

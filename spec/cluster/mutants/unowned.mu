@@ -5,7 +5,7 @@ use cluster/models/unowned: NotOwning
 
 /// A restarted daemon starts the replica before it has found the service active.
 mutant ReplicaBeforeProbe of Controller on NotOwning {
-  change `afterOpposites(canonicalSteps(transition), cib)` to `canonicalSteps(transition)`
+  change `afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)` to `canonicalSteps(transition)`
   caught by neverBoth
 }
 

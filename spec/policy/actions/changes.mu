@@ -63,10 +63,13 @@ fn checkHistory(inout work: SchedulerState, r: int, h: int, history: History) {
   }
   let agentChanged = hasOtherAgent(work.cib.resources[resource.entry], history)
   if not h in resource.active {
-    work := if agentChanged then scheduleHistoryDeletion(work, r, h) else work
+    // The instances of an anonymous clone share one history per node, which the active one still needs.
+    let shared =
+      exists i in allNamed(work, history.name): not work.resources[i].unique and h in work.resources[i].active
+    work := if agentChanged and not shared then scheduleHistoryDeletion(work, r, h) else work
     return
   }
-  if agentChanged {
+  if agentChanged and resource.managed {
     work := scheduleHistoryDeletion(ensureAction(work, r, taskKey(Stop), Some(h), false).work, r, h)
     work.resources[r].startPending := true
     // The forced stop alone would leave an instance's start optional at first. Its promotion would then be omitted, and a dependent

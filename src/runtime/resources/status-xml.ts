@@ -127,7 +127,8 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
     const code = status === pending ? unknown : outcome.code
     const before = entries[at - 1]
     // A failed action has two entries. Pacemaker recognises them as one action by their equal call ids.
-    const call = before?.latest && before.task === task && before.code === code ? at : at + 1
+    const call =
+      before?.latest && before.task === task && before.interval === interval && before.code === code ? at : at + 1
     const key = `${call}:0:${expected}:${controller}`
     const slot = latest
       ? 'last_failure_0'
