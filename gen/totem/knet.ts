@@ -56,20 +56,21 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
  *
  * - No message is accepted twice, and no new one is discarded: `neverTwice` and `noneLost`, in `KnetLossy`, `KnetWraps` and
  * `KnetRestart`. `KnetReplay` and `KnetShortLife` show the exceptions around a restart.
+ * - A peer notices a restart at the second ping at the latest: `noticed`, in `KnetNoticesRestart`.
  * - Messages take only links that are up, and a working link comes up: `oneThatIsUp` in `KnetPassive`, `comesUp` in `KnetComesUp`.
  * - A search on a stable path finds its exact MTU: `exact`, in `KnetMtu`.
  * - Peers can decrypt each other's frames throughout a key change: `noGap`, in `KnetRekey`.
  */
 
 const file = 'spec/totem/knet.mu'
-const { delay, div, int, itemAt, maxOf, mod, valueAt } = partialOps(file)
+const { delay, div, int, itemAt, maxOf, min, mod, valueAt } = partialOps(file)
 
-/** One link to one peer. (spec/totem/knet.mu:19) */
+/** One link to one peer. (spec/totem/knet.mu:20) */
 export type Path = Rec & { readonly peer: NodeId; readonly link: number }
 
 /**
  * A link comes up after `pongCount` + 1 pongs. `leastMtu` and `mostMtu` are sizes of IP packets, in bytes.
- * (spec/totem/knet.mu:22)
+ * (spec/totem/knet.mu:23)
  */
 export type LinkOptions = Rec & {
   readonly priority: number
@@ -80,19 +81,19 @@ export type LinkOptions = Rec & {
   readonly mostMtu: number
 }
 
-/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/totem/knet.mu:25) */
+/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/totem/knet.mu:26) */
 export type LinkMode = 'Passive' | 'Active' | 'RoundRobin'
 
-/** The reason for discarding a frame. (spec/totem/knet.mu:28) */
+/** The reason for discarding a frame. (spec/totem/knet.mu:29) */
 export type Discard = 'Duplicate' | 'StalePong' | 'Unreachable'
 
 /**
  * Down: send a message to these peers. `Carry` answers with its sequence number, its paths and the peers that need udpu instead.
- * (spec/totem/knet.mu:31)
+ * (spec/totem/knet.mu:32)
  */
 export type Submit = Rec & { readonly kind: 'Submit'; readonly receivers: SortedSet<NodeId> }
 
-/** spec/totem/knet.mu:32 */
+/** spec/totem/knet.mu:33 */
 export type Carry = Rec & {
   readonly kind: 'Carry'
   readonly seq: number
@@ -100,25 +101,25 @@ export type Carry = Rec & {
   readonly overUdpu: SortedSet<NodeId>
 }
 
-/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/totem/knet.mu:34) */
+/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/totem/knet.mu:35) */
 export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; readonly seq: number }
 
-/** spec/totem/knet.mu:35 */
+/** spec/totem/knet.mu:36 */
 export type Accepted = Rec & { readonly kind: 'Accepted' }
 
-/** spec/totem/knet.mu:36 */
+/** spec/totem/knet.mu:37 */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly reason: Discard }
 
 /**
  * Up: a udpu message, which has no knet frame. Earlier releases of Muster send these regardless of their configuration.
- * (spec/totem/knet.mu:38)
+ * (spec/totem/knet.mu:39)
  */
 export type GotUdpu = Rec & { readonly kind: 'GotUdpu'; readonly peer: NodeId }
 
 /**
  * `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
  * `timed` marks a ping that a timer caused, as opposed to one that follows every `stride` messages.
- * (spec/totem/knet.mu:42)
+ * (spec/totem/knet.mu:43)
  */
 export type SendPing = Rec & {
   readonly kind: 'SendPing'
@@ -128,7 +129,7 @@ export type SendPing = Rec & {
   readonly timed: boolean
 }
 
-/** spec/totem/knet.mu:43 */
+/** spec/totem/knet.mu:44 */
 export type GotPing = Rec & {
   readonly kind: 'GotPing'
   readonly path: Path
@@ -136,66 +137,66 @@ export type GotPing = Rec & {
   readonly seq: number
 }
 
-/** spec/totem/knet.mu:44 */
+/** spec/totem/knet.mu:45 */
 export type SendPong = Rec & { readonly kind: 'SendPong'; readonly path: Path; readonly stamp: number }
 
-/** spec/totem/knet.mu:45 */
+/** spec/totem/knet.mu:46 */
 export type GotPong = Rec & { readonly kind: 'GotPong'; readonly path: Path; readonly stamp: number }
 
-/** Down: the host has configured other peers, links or options. (spec/totem/knet.mu:48) */
+/** Down: the host has configured other peers, links or options. (spec/totem/knet.mu:49) */
 export type Relinked = Rec & { readonly kind: 'Relinked' }
 
-/** spec/totem/knet.mu:49 */
+/** spec/totem/knet.mu:50 */
 export type LinkUp = Rec & { readonly kind: 'LinkUp'; readonly path: Path }
 
-/** spec/totem/knet.mu:50 */
+/** spec/totem/knet.mu:51 */
 export type LinkDown = Rec & { readonly kind: 'LinkDown'; readonly path: Path }
 
 /**
  * Output: the peer has restarted its numbering, so the host must discard its earlier fragments.
- * (spec/totem/knet.mu:52)
+ * (spec/totem/knet.mu:53)
  */
 export type Renumbered = Rec & { readonly kind: 'Renumbered'; readonly peer: NodeId }
 
 /**
  * An inclusive range of sequence numbers that were not received. Most never arrive, since a sender has one counter for all its peers.
- * (spec/totem/knet.mu:57)
+ * (spec/totem/knet.mu:58)
  */
 export type Gap = Rec & { readonly low: number; readonly high: number }
 
 /**
  * All numbers up to `newest` were received, except for the gaps. Unlike the numbers on the wire, these do not wrap.
- * (spec/totem/knet.mu:59)
+ * (spec/totem/knet.mu:60)
  */
 export type Seen = Rec & { readonly newest: number; readonly gaps: List<Gap> }
 
 /**
  * Only a pong with a stamp above `answered` counts. `misses` counts the timeouts since the last pong.
- * (spec/totem/knet.mu:87)
+ * (spec/totem/knet.mu:88)
  */
 export type Health = Rec & { readonly pongs: number; readonly answered: number; readonly misses: number }
 
-/** The contents of a peer's latest ping. (spec/totem/knet.mu:90) */
+/** The contents of a peer's latest ping. (spec/totem/knet.mu:91) */
 export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
 
-/** `bytes` is the size of the whole IP packet. (spec/totem/knet.mu:295) */
+/** `bytes` is the size of the whole IP packet. (spec/totem/knet.mu:313) */
 export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:296 */
+/** spec/totem/knet.mu:314 */
 export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:297 */
+/** spec/totem/knet.mu:315 */
 export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:298 */
+/** spec/totem/knet.mu:316 */
 export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** Output: a search has ended with a different MTU. (spec/totem/knet.mu:300) */
+/** Output: a search has ended with a different MTU. (spec/totem/knet.mu:318) */
 export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
 
 /**
  * A binary search: size `good` passes, `bad` does not, and `trying` is being probed. `before` was the MTU when the search began.
- * (spec/totem/knet.mu:303)
+ * (spec/totem/knet.mu:321)
  */
 export type Search = Rec & {
   readonly good: number
@@ -206,20 +207,20 @@ export type Search = Rec & {
 
 /**
  * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
- * (spec/totem/knet.mu:367)
+ * (spec/totem/knet.mu:385)
  */
 export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
 
 /**
  * Down: a message on the ring has announced that every member has loaded the new generation.
- * (spec/totem/knet.mu:369)
+ * (spec/totem/knet.mu:387)
  */
 export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
 
-/** Up: a peer's frame was decrypted with this generation. (spec/totem/knet.mu:371) */
+/** Up: a peer's frame was decrypted with this generation. (spec/totem/knet.mu:389) */
 export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
 
-/** Output: from now on the host decrypts only with the newest generation. (spec/totem/knet.mu:373) */
+/** Output: from now on the host decrypts only with the newest generation. (spec/totem/knet.mu:391) */
 export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
 
 export const PathShape: RecordShape = {
@@ -453,6 +454,7 @@ const Seen$ = maker<Seen>('newest', 'gaps')
 const beat$ = maker<Beat>('kind', 'link')
 const pong$ = maker<Pong>('kind', 'path')
 const trust$ = maker<Trust>('kind', 'peer')
+const reordering$ = maker<Reordering>('kind', 'peer')
 const Path$ = maker<Path>('peer', 'link')
 const Discarded$ = maker<Discarded>('kind', 'reason')
 const Health$ = maker<Health>('pongs', 'answered', 'misses')
@@ -478,49 +480,49 @@ export const mostGaps: number = 64
 
 /**
  * How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind.
- * (spec/totem/knet.mu:65)
+ * (spec/totem/knet.mu:66)
  */
 export function ahead(seq: number, base: number, numbers: number): number {
   return int(
-    mod(int(int(seq - base, '65:53') + div(numbers, 2, '65:66'), '65:53'), numbers, '65:52') - div(numbers, 2, '65:95'),
-    '65:52',
+    mod(int(int(seq - base, '66:53') + div(numbers, 2, '66:66'), '66:53'), numbers, '66:52') - div(numbers, 2, '66:95'),
+    '66:52',
   )
 }
 
-/** spec/totem/knet.mu:67 */
+/** spec/totem/knet.mu:68 */
 export function isNew(seen: Seen, n: number): boolean {
   return n > seen.newest || seen.gaps.items.some(gap => gap.low <= n && n <= gap.high)
 }
 
-/** spec/totem/knet.mu:69 */
+/** spec/totem/knet.mu:70 */
 export function newestGaps(gaps: List<Gap>): List<Gap> {
-  return size(gaps) > int(2 * mostGaps, '70:19') ? drop(gaps, int(size(gaps) - mostGaps, '70:48')) : gaps
+  return size(gaps) > int(2 * mostGaps, '71:19') ? drop(gaps, int(size(gaps) - mostGaps, '71:48')) : gaps
 }
 
-/** Advances the window to `n`, and records all numbers passed as a gap. (spec/totem/knet.mu:73) */
+/** Advances the window to `n`, and records all numbers passed as a gap. (spec/totem/knet.mu:74) */
 export function withGapUpTo(seen: Seen, n: number): Seen {
   return Seen$({
     newest: n,
-    gaps: newestGaps(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '73:99'), high: n }))),
+    gaps: newestGaps(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '74:99'), high: n }))),
   })
 }
 
-/** Records the receipt of the new number `n`. (spec/totem/knet.mu:76) */
+/** Records the receipt of the new number `n`. (spec/totem/knet.mu:77) */
 export function withReceived(seen: Seen, n: number): Seen {
-  if (n === int(seen.newest + 1, '77:11')) {
+  if (n === int(seen.newest + 1, '78:11')) {
     return alter(seen, { newest: n })
   }
   if (n > seen.newest) {
-    return alter(withGapUpTo(seen, int(n - 1, '78:49')), { newest: n })
+    return alter(withGapUpTo(seen, int(n - 1, '79:49')), { newest: n })
   }
   const below = new List<Gap>(
     seen.gaps.items.filter(gap => gap.low < n).map(
-      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '79:43')) })
+      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '80:43')) })
     ),
   )
   const above = new List<Gap>(
     seen.gaps.items.filter(gap2 => gap2.high > n).map(
-      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '80:33')), high: gap2.high })
+      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '81:33')), high: gap2.high })
     ),
   )
   return alter(seen, { gaps: newestGaps(concat(below, above)) })
@@ -556,6 +558,8 @@ export interface LinksState {
   readonly usable: SortedMap<NodeId, List<number>>
   readonly heard: SortedMap<NodeId, Heartbeat>
   readonly windows: SortedMap<NodeId, Seen>
+  /** By peer whose latest ping was behind its messages: the newest message when its pings fell behind. */
+  readonly overtaking: SortedMap<NodeId, number>
   readonly udpu: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -577,6 +581,10 @@ const pong = (path: Path): Pong => pong$({ kind: 'pong', path })
 type Trust = Rec & { readonly kind: 'trust'; readonly peer: NodeId }
 const trust = (peer: NodeId): Trust => trust$({ kind: 'trust', peer })
 
+/** While this timer runs, a ping that is behind the peer's messages may only have been overtaken by them. */
+type Reordering = Rec & { readonly kind: 'reordering'; readonly peer: NodeId }
+const reordering = (peer: NodeId): Reordering => reordering$({ kind: 'reordering', peer })
+
 /** The state before `start`. */
 function freshOfLinks({ config }: LinksGiven): LinksState {
   return {
@@ -587,6 +595,7 @@ function freshOfLinks({ config }: LinksGiven): LinksState {
     usable: emptyMap<NodeId, List<number>>(),
     heard: emptyMap<NodeId, Heartbeat>(),
     windows: emptyMap<NodeId, Seen>(),
+    overtaking: emptyMap<NodeId, number>(),
     udpu: emptySet<NodeId>(),
     armed: emptySet(),
   }
@@ -602,6 +611,7 @@ function copyOfLinks(state: LinksState): Open<LinksState> {
     usable: state.usable,
     heard: state.heard,
     windows: state.windows,
+    overtaking: state.overtaking,
     udpu: state.udpu,
     armed: state.armed,
   }
@@ -617,13 +627,14 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
     .with('pong', () => (x, { body }) => onPong(x, body as Pong))
     .with('GotPing', () => (x, { body }) => onGotPing(x, body as GotPing))
     .with('trust', () => ignoring('the timer is only read with armed()'))
+    .with('reordering', () => ignoring('the timer is only read with armed()'))
     .with('Submit', () => (x, { body }) => onSubmit(x, body as Submit))
     .with('GotData', () => (x, { body }) => onGotData(x, body as GotData))
     .with('GotUdpu', () => (x, { body }) => onGotUdpu(x, body as GotUdpu))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:144 */
+/** spec/totem/knet.mu:149 */
 function onStart(x: LinksWork): void {
   const { config, state } = x
   state.born = x.wrote(7, state.clock)
@@ -632,7 +643,7 @@ function onStart(x: LinksWork): void {
   }
 }
 
-/** spec/totem/knet.mu:148 */
+/** spec/totem/knet.mu:153 */
 function onBeat(x: LinksWork, { link }: Beat): void {
   const { config } = x
   if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
@@ -641,7 +652,7 @@ function onBeat(x: LinksWork, { link }: Beat): void {
 
 /**
  * A removed link is no longer pinged, so no timeout would take it down. This handler does.
- * (spec/totem/knet.mu:158)
+ * (spec/totem/knet.mu:163)
  */
 function onRelinked(x: LinksWork): void {
   const { config, state } = x
@@ -660,43 +671,43 @@ function onRelinked(x: LinksWork): void {
   }
 }
 
-/** spec/totem/knet.mu:179 */
+/** spec/totem/knet.mu:184 */
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
   if (x.asked(13, stamp <= before2.answered || stamp > state.clock)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
   } else {
-    const enough = int(valueAt(config.links, path.link, '184:20').pongCount + 1, '184:20')
+    const enough = int(valueAt(config.links, path.link, '189:20').pongCount + 1, '189:20')
     state.health = x.wrote(
       14,
       put(
         state.health,
         path,
-        Health$({ pongs: Math.min(int(before2.pongs + 1, '185:41'), enough), answered: stamp, misses: 0 }),
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '190:41'), enough), answered: stamp, misses: 0 }),
       ),
     )
     x.cancel(pong(path))
-    if (x.asked(15, valueAt(state.health, path, '187:10').pongs === enough)) {
+    if (x.asked(15, valueAt(state.health, path, '192:10').pongs === enough)) {
       markUp(x, path)
     }
   }
 }
 
-/** spec/totem/knet.mu:191 */
+/** spec/totem/knet.mu:196 */
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
   if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
-  const misses = int(healthOf(x, path).misses + 1, '193:18')
+  const misses = int(healthOf(x, path).misses + 1, '198:18')
   const allowed: number = same(linksTo(x, path.peer), List.of<number>(path.link))
-    ? int(config.tries * config.lastChance, '194:61')
+    ? int(config.tries * config.lastChance, '199:61')
     : config.tries
   if (x.asked(17, misses < allowed)) {
     state.health = x.wrote(18, put(state.health, path, alter(healthOf(x, path), { misses })))
     if (x.asked(19, isUp(x, path))) {
       ping(x, path, true)
     } else {
-      x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '200:40')), '200:9'))
+      x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '205:40')), '205:9'))
     }
   } else {
     state.health = x.wrote(20, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
@@ -704,7 +715,7 @@ function onPong(x: LinksWork, { path }: Pong): void {
   }
 }
 
-/** spec/totem/knet.mu:220 */
+/** spec/totem/knet.mu:225 */
 function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const { config, state } = x
   x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
@@ -712,7 +723,7 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   // the ping is older than the peer's last one
   if (!x.asked(
     21,
-    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '223:44').stamp,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '228:44').stamp,
   )) return x.refuse(21)
   if (x.asked(22, hasRestarted(x, peer, theirs))) {
     state.windows = x.wrote(23, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
@@ -724,66 +735,83 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
         state.windows,
         peer,
         withGapUpTo(
-          valueAt(state.windows, peer, '228:36'),
-          int(valueAt(state.windows, peer, '228:51').newest + lead(x, peer, theirs), '228:51'),
+          valueAt(state.windows, peer, '233:36'),
+          int(valueAt(state.windows, peer, '233:51').newest + lead(x, peer, theirs), '233:51'),
         ),
       ),
     )
   }
-  state.heard = x.wrote(26, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
+  if (x.asked(26, lead(x, peer, theirs) >= 0)) {
+    state.overtaking = x.wrote(27, dropKeys(state.overtaking, setOf<NodeId>([peer])))
+    x.cancel(reordering(peer))
+  } else if (x.asked(28, !isStillBehind(x, peer, theirs))) {
+    state.overtaking = x.wrote(29, put(state.overtaking, peer, valueAt(state.windows, peer, '239:27').newest))
+    x.arm(
+      reordering(peer),
+      delay(
+        div(
+          min(new List<number>(valuesOf(config.links).items.map(options => options.interval)), '136:34'),
+          2,
+          '136:34',
+        ),
+        '240:7',
+      ),
+    )
+  }
+  state.heard = x.wrote(30, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
   x.arm(
     trust(peer),
-    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '131:33'), '131:29'), '231:5'),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options2 => options2.timeout, [], '134:33'), '134:29'), '243:5'),
   )
 }
 
-/** spec/totem/knet.mu:245 */
+/** spec/totem/knet.mu:263 */
 function onSubmit(x: LinksWork, { receivers }: Submit): void {
   const { config, state } = x
   let paths: List<Path> = List.of<Path>()
   for (const peer of receivers.items) {
     const links = linksTo(x, peer)
     for (const link of links.items) {
-      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '250:45'))) {
+      if (x.asked(31, config.mode === 'Active' || link === itemAt(links, 0, '268:45'))) {
         paths = append(paths, Path$({ peer, link }))
       }
     }
-    if (x.asked(28, config.mode === 'RoundRobin' && size(links) > 1)) {
-      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '253:48'))))
+    if (x.asked(32, config.mode === 'RoundRobin' && size(links) > 1)) {
+      state.usable = x.wrote(33, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '271:48'))))
     }
   }
-  if (x.asked(30, size(paths) !== 0)) {
-    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '257:38'), '257:29') + 1, '257:29'))
+  if (x.asked(34, size(paths) !== 0)) {
+    state.seq = x.wrote(35, int(mod(state.seq, int(config.numbers - 1, '275:38'), '275:29') + 1, '275:29'))
   }
   x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
-  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '259:24') === 0)) {
+  if (x.asked(36, size(paths) !== 0 && mod(state.seq, config.stride, '277:24') === 0)) {
     for (const link2 of keysOf(config.links).items) {
       pingAll(x, link2, false)
     }
   }
 }
 
-/** spec/totem/knet.mu:264 */
+/** spec/totem/knet.mu:282 */
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
-  if (x.asked(33, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
+  if (x.asked(37, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'Unreachable' }))
   } else {
-    if (x.asked(34, !has(state.windows, peer))) {
+    if (x.asked(38, !has(state.windows, peer))) {
       state.windows = x.wrote(
-        35,
+        39,
         put(
           state.windows,
           peer,
-          withGapUpTo(Seen$({ newest: int(theirs - config.stride, '270:51'), gaps: List.of<Gap>() }), theirs),
+          withGapUpTo(Seen$({ newest: int(theirs - config.stride, '288:51'), gaps: List.of<Gap>() }), theirs),
         ),
       )
     }
-    const n = int(valueAt(state.windows, peer, '272:15').newest + lead(x, peer, theirs), '272:15')
-    if (x.asked(36, isNew(valueAt(state.windows, peer, '273:16'), n))) {
-      state.windows = x.wrote(37, put(state.windows, peer, withReceived(valueAt(state.windows, peer, '274:39'), n)))
-      if (x.asked(38, size(linksTo(x, peer)) === 0)) {
+    const n = int(valueAt(state.windows, peer, '290:15').newest + lead(x, peer, theirs), '290:15')
+    if (x.asked(40, isNew(valueAt(state.windows, peer, '291:16'), n))) {
+      state.windows = x.wrote(41, put(state.windows, peer, withReceived(valueAt(state.windows, peer, '292:39'), n)))
+      if (x.asked(42, size(linksTo(x, peer)) === 0)) {
         markUp(x, path)
       }
       x.emit(Accepted$({ kind: 'Accepted' }))
@@ -795,23 +823,23 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
 
 /**
  * A node uses udpu only towards a peer that used it first, because corosync would log each such datagram as an error.
- * (spec/totem/knet.mu:285)
+ * (spec/totem/knet.mu:303)
  */
 function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   const { state } = x
-  if (!x.asked(39, size(linksTo(x, peer)) === 0)) return x.refuse(39) // the peer has a knet link that is up
-  state.udpu = x.wrote(40, union(state.udpu, setOf<NodeId>([peer])))
+  if (!x.asked(43, size(linksTo(x, peer)) === 0)) return x.refuse(43) // the peer has a knet link that is up
+  state.udpu = x.wrote(44, union(state.udpu, setOf<NodeId>([peer])))
   x.emit(Accepted$({ kind: 'Accepted' }))
 }
 
-/** spec/totem/knet.mu:152 */
+/** spec/totem/knet.mu:157 */
 function heartbeat(x: LinksWork, link: number): void {
   const { config } = x
   pingAll(x, link, true)
-  x.arm(beat(link), delay(valueAt(config.links, link, '154:24').interval, '154:5'))
+  x.arm(beat(link), delay(valueAt(config.links, link, '159:24').interval, '159:5'))
 }
 
-/** spec/totem/knet.mu:170 */
+/** spec/totem/knet.mu:175 */
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
   const { config } = x
   for (const peer of config.peers.items) {
@@ -819,17 +847,17 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
   }
 }
 
-/** spec/totem/knet.mu:173 */
+/** spec/totem/knet.mu:178 */
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
-  state.clock = x.wrote(0, int(state.clock + 1, '174:14'))
+  state.clock = x.wrote(0, int(state.clock + 1, '179:14'))
   x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
   if (x.asked(1, !has(state.armed, pong(path)))) {
-    x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '176:63')), '176:32'))
+    x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '181:63')), '181:32'))
   }
 }
 
-/** spec/totem/knet.mu:208 */
+/** spec/totem/knet.mu:213 */
 function markUp(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(2, !isUp(x, path))) return // it is up already
@@ -839,7 +867,7 @@ function markUp(x: LinksWork, path: Path): void {
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
-/** spec/totem/knet.mu:214 */
+/** spec/totem/knet.mu:219 */
 function markDown(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(5, isUp(x, path))) return // it is down already
@@ -853,67 +881,75 @@ function markDown(x: LinksWork, path: Path): void {
 
 /**
  * Returns the wait for one pong. It counts from the ping, not from the last pong, so that a node that was itself delayed does not
- * take the link down. (spec/totem/knet.mu:135)
+ * take the link down. (spec/totem/knet.mu:140)
  */
 function pongTimeout({ config }: LinksGiven, options: LinkOptions): number {
   return div(
-    Math.max(int(options.timeout - options.interval, '136:9'), div(options.timeout, 2, '136:45')),
+    Math.max(int(options.timeout - options.interval, '141:9'), div(options.timeout, 2, '141:45')),
     config.tries,
-    '136:5',
+    '141:5',
   )
 }
 
-/** spec/totem/knet.mu:137 */
+/** spec/totem/knet.mu:142 */
 function healthOf({ state }: LinksReading, path: Path): Health {
   return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
 }
 
-/** spec/totem/knet.mu:138 */
+/** spec/totem/knet.mu:143 */
 function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
   return get(state.usable, peer) ?? List.of<number>()
 }
 
-/** spec/totem/knet.mu:139 */
+/** spec/totem/knet.mu:144 */
 function isUp(x: LinksReading, path: Path): boolean {
   return includes(linksTo(x, path.peer), path.link)
 }
 
-/** spec/totem/knet.mu:140 */
+/** spec/totem/knet.mu:145 */
 function isConfigured({ config }: LinksGiven, path: Path): boolean {
   return has(config.peers, path.peer) && has(config.links, path.link)
 }
 
 /**
  * Sorts links by descending priority, then by ascending number. Link numbers are below 8.
- * (spec/totem/knet.mu:142)
+ * (spec/totem/knet.mu:147)
  */
 function ranked({ config }: LinksGiven, links: List<number>): List<number> {
   return new List<number>(
     sortBy(
       links.items,
-      link => [int(link - int(8 * valueAt(config.links, link, '142:82').priority, '142:78'), '142:71')],
+      link => [int(link - int(8 * valueAt(config.links, link, '147:82').priority, '147:78'), '147:71')],
     ),
   )
 }
 
-/** spec/totem/knet.mu:235 */
+/** spec/totem/knet.mu:248 */
 function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
-  return ahead(theirs, valueAt(state.windows, peer, '235:57').newest, config.numbers)
+  return ahead(theirs, valueAt(state.windows, peer, '248:57').newest, config.numbers)
+}
+
+/** spec/totem/knet.mu:250 */
+function isStillBehind({ config, state }: LinksReading, peer: NodeId, theirs: number): boolean {
+  return has(state.overtaking, peer) && ahead(theirs, valueAt(state.overtaking, peer, '251:42'), config.numbers) < 0
 }
 
 /**
- * Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards.
- * (spec/totem/knet.mu:238)
+ * Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards: from that of the previous
+ * ping, or from that of a message which is too old to have overtaken this ping. (spec/totem/knet.mu:255)
  */
 function hasRestarted(x: LinksReading, peer: NodeId, theirs: number): boolean {
   const { config, state } = x
   if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
     return true
   }
+  if (isStillBehind(x, peer, theirs) && !has(state.armed, reordering(peer))) {
+    return true
+  }
   if (!has(state.heard, peer)) {
     return false
   }
-  const before2 = valueAt(state.heard, peer, '241:18').seq
+  const before2 = valueAt(state.heard, peer, '259:18').seq
   return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
 }
 
@@ -939,54 +975,58 @@ const settingsOfLinks: Settings<LinksConfig> = {
   requires: [
     { holds: ({ config }) => size(config.links) > 0, reason: 'there is no link' },
     {
-      holds: ({ config }) => int(2 * config.stride, '110:11') < config.numbers,
+      holds: ({ config }) => int(2 * config.stride, '111:11') < config.numbers,
       reason: 'stride must be less than half of the sequence number range',
     },
   ],
 }
 
 const sitesOfLinks: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 174, column: 5, text: 'clock := clock + 1', field: 'clock' },
-  /* 1 */ { kind: 'if', file, line: 176, column: 8, text: 'not armed(pong(path))' },
-  /* 2 */ { kind: 'when', file, line: 209, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
-  /* 3 */ { kind: 'assign', file, line: 210, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
-  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
-  /* 5 */ { kind: 'when', file, line: 215, column: 10, text: 'isUp(path)', reason: 'it is down already' },
-  /* 6 */ { kind: 'assign', file, line: 216, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
-  /* 7 */ { kind: 'assign', file, line: 145, column: 5, text: 'startStamp := clock', field: 'born' },
-  /* 8 */ { kind: 'when', file, line: 149, column: 10, text: 'link in config.links', reason: 'the link was removed' },
-  /* 9 */ { kind: 'assign', file, line: 159, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
-  /* 10 */ { kind: 'if', file, line: 162, column: 12, text: 'not isConfigured(Path(peer, link))' },
-  /* 11 */ { kind: 'assign', file, line: 165, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
-  /* 12 */ { kind: 'assign', file, line: 166, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
-  /* 13 */ { kind: 'if', file, line: 181, column: 8, text: 'stamp <= before.answered or stamp > clock' },
-  /* 14 */ { kind: 'assign', file, line: 185, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
-  /* 15 */ { kind: 'if', file, line: 187, column: 10, text: 'health[path].pongs == enough' },
-  /* 16 */ { kind: 'when', file, line: 192, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
-  /* 17 */ { kind: 'if', file, line: 195, column: 8, text: 'misses < allowed' },
-  /* 18 */ { kind: 'assign', file, line: 196, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
-  /* 19 */ { kind: 'if', file, line: 197, column: 10, text: 'isUp(path)' },
-  /* 20 */ { kind: 'assign', file, line: 203, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
-  /* 21 */ { kind: 'when', file, line: 223, column: 10, text: 'not armed(trust(peer)) or stamp > lastPing[peer].stamp', reason: 'the ping is older than the peer\'s last one' },
-  /* 22 */ { kind: 'if', file, line: 224, column: 8, text: 'hasRestarted(peer, theirs)' },
-  /* 23 */ { kind: 'assign', file, line: 225, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
-  /* 24 */ { kind: 'if', file, line: 227, column: 15, text: 'lead(peer, theirs) >= config.stride' },
-  /* 25 */ { kind: 'assign', file, line: 228, column: 7, text: 'windows[peer] := withGapUpTo(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
-  /* 26 */ { kind: 'assign', file, line: 230, column: 5, text: 'lastPing[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
-  /* 27 */ { kind: 'if', file, line: 250, column: 12, text: 'config.mode == Active or link == links[0]' },
-  /* 28 */ { kind: 'if', file, line: 252, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
-  /* 29 */ { kind: 'assign', file, line: 253, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
-  /* 30 */ { kind: 'if', file, line: 257, column: 8, text: 'paths != []' },
-  /* 31 */ { kind: 'assign', file, line: 257, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
-  /* 32 */ { kind: 'if', file, line: 259, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
-  /* 33 */ { kind: 'if', file, line: 266, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
-  /* 34 */ { kind: 'if', file, line: 269, column: 10, text: 'peer not in windows' },
-  /* 35 */ { kind: 'assign', file, line: 270, column: 9, text: 'windows[peer] := withGapUpTo(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
-  /* 36 */ { kind: 'if', file, line: 273, column: 10, text: 'isNew(windows[peer], n)' },
-  /* 37 */ { kind: 'assign', file, line: 274, column: 9, text: 'windows[peer] := withReceived(windows[peer], n)', field: 'windows' },
-  /* 38 */ { kind: 'if', file, line: 276, column: 12, text: 'linksTo(peer) == []' },
-  /* 39 */ { kind: 'when', file, line: 286, column: 10, text: 'linksTo(peer) == []', reason: 'the peer has a knet link that is up' },
-  /* 40 */ { kind: 'assign', file, line: 287, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+  /* 0 */ { kind: 'assign', file, line: 179, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 181, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 214, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 215, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 216, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 220, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 221, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 7 */ { kind: 'assign', file, line: 150, column: 5, text: 'startStamp := clock', field: 'born' },
+  /* 8 */ { kind: 'when', file, line: 154, column: 10, text: 'link in config.links', reason: 'the link was removed' },
+  /* 9 */ { kind: 'assign', file, line: 164, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
+  /* 10 */ { kind: 'if', file, line: 167, column: 12, text: 'not isConfigured(Path(peer, link))' },
+  /* 11 */ { kind: 'assign', file, line: 170, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
+  /* 12 */ { kind: 'assign', file, line: 171, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
+  /* 13 */ { kind: 'if', file, line: 186, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 14 */ { kind: 'assign', file, line: 190, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 15 */ { kind: 'if', file, line: 192, column: 10, text: 'health[path].pongs == enough' },
+  /* 16 */ { kind: 'when', file, line: 197, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
+  /* 17 */ { kind: 'if', file, line: 200, column: 8, text: 'misses < allowed' },
+  /* 18 */ { kind: 'assign', file, line: 201, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 19 */ { kind: 'if', file, line: 202, column: 10, text: 'isUp(path)' },
+  /* 20 */ { kind: 'assign', file, line: 208, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 21 */ { kind: 'when', file, line: 228, column: 10, text: 'not armed(trust(peer)) or stamp > lastPing[peer].stamp', reason: 'the ping is older than the peer\'s last one' },
+  /* 22 */ { kind: 'if', file, line: 229, column: 8, text: 'hasRestarted(peer, theirs)' },
+  /* 23 */ { kind: 'assign', file, line: 230, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 24 */ { kind: 'if', file, line: 232, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 25 */ { kind: 'assign', file, line: 233, column: 7, text: 'windows[peer] := withGapUpTo(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 26 */ { kind: 'if', file, line: 235, column: 8, text: 'lead(peer, theirs) >= 0' },
+  /* 27 */ { kind: 'assign', file, line: 236, column: 7, text: 'overtaking := overtaking - { peer }', field: 'overtaking' },
+  /* 28 */ { kind: 'if', file, line: 238, column: 15, text: 'not isStillBehind(peer, theirs)' },
+  /* 29 */ { kind: 'assign', file, line: 239, column: 7, text: 'overtaking[peer] := windows[peer].newest', field: 'overtaking' },
+  /* 30 */ { kind: 'assign', file, line: 242, column: 5, text: 'lastPing[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 31 */ { kind: 'if', file, line: 268, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 32 */ { kind: 'if', file, line: 270, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 33 */ { kind: 'assign', file, line: 271, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 34 */ { kind: 'if', file, line: 275, column: 8, text: 'paths != []' },
+  /* 35 */ { kind: 'assign', file, line: 275, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 36 */ { kind: 'if', file, line: 277, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 37 */ { kind: 'if', file, line: 284, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 38 */ { kind: 'if', file, line: 287, column: 10, text: 'peer not in windows' },
+  /* 39 */ { kind: 'assign', file, line: 288, column: 9, text: 'windows[peer] := withGapUpTo(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 40 */ { kind: 'if', file, line: 291, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 41 */ { kind: 'assign', file, line: 292, column: 9, text: 'windows[peer] := withReceived(windows[peer], n)', field: 'windows' },
+  /* 42 */ { kind: 'if', file, line: 294, column: 12, text: 'linksTo(peer) == []' },
+  /* 43 */ { kind: 'when', file, line: 304, column: 10, text: 'linksTo(peer) == []', reason: 'the peer has a knet link that is up' },
+  /* 44 */ { kind: 'assign', file, line: 305, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
 ]
 
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
@@ -1002,6 +1042,7 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
     },
     { name: 'heard', shape: { kind: 'map', key: { kind: 'node' }, of: HeartbeatShape }, durable: false },
     { name: 'windows', shape: { kind: 'map', key: { kind: 'node' }, of: SeenShape }, durable: false },
+    { name: 'overtaking', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'udpu', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfLinks,
@@ -1009,7 +1050,7 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
   draft: (before, write) => produce<LinksState, Open<LinksState>>(before, write),
 }
 
-/** spec/totem/knet.mu:92 */
+/** spec/totem/knet.mu:93 */
 export const Links: Machine<LinksConfig, LinksState, {
   hears: Relinked | GotPong | GotPing | Submit | GotData | GotUdpu,
   emits: SendPing | LinkUp | LinkDown | Discarded | SendPong | Renumbered | Carry | Accepted,
@@ -1018,7 +1059,7 @@ export const Links: Machine<LinksConfig, LinksState, {
   kind: 'machine',
   name: 'Links',
   module: 'totem/knet',
-  hash: '5a265f955fa9318229c2253fc42fed967a06cf48dc74efc0a6b050cd37f59777',
+  hash: '0583651a45ff805e6063c188ced1edfc36bd65f66a432201ca3c30f1a5a25d9b',
   config: settingsOfLinks.fields,
   phases: [],
   state: rulesOfLinks.state,
@@ -1026,6 +1067,7 @@ export const Links: Machine<LinksConfig, LinksState, {
     { kind: 'record', name: 'beat', tag: true, fields: [{ name: 'link', shape: { kind: 'int' } }] },
     { kind: 'record', name: 'pong', tag: true, fields: [{ name: 'path', shape: PathShape }] },
     { kind: 'record', name: 'trust', tag: true, fields: [{ name: 'peer', shape: { kind: 'node' } }] },
+    { kind: 'record', name: 'reordering', tag: true, fields: [{ name: 'peer', shape: { kind: 'node' } }] },
   ],
   receives: [],
   hears: [RelinkedShape, GotPongShape, GotPingShape, SubmitShape, GotDataShape, GotUdpuShape],
@@ -1101,19 +1143,19 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:319 */
+/** spec/totem/knet.mu:337 */
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
-  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '320:18').leastMtu))
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '338:18').leastMtu))
   begin(x, path)
 }
 
-/** spec/totem/knet.mu:323 */
+/** spec/totem/knet.mu:341 */
 function onAgain(x: PathMtuWork, { path }: Again): void {
   begin(x, path)
 }
 
-/** spec/totem/knet.mu:324 */
+/** spec/totem/knet.mu:342 */
 function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   const { state } = x
   state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
@@ -1122,70 +1164,70 @@ function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   x.cancel(again(path))
 }
 
-/** spec/totem/knet.mu:331 */
+/** spec/totem/knet.mu:349 */
 function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
   x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
 }
 
-/** spec/totem/knet.mu:332 */
+/** spec/totem/knet.mu:350 */
 function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   const { state } = x
   // no probe of this size is under way
   if (!x.asked(
     7,
-    has(state.searches, path) && valueAt(state.searches, path, '333:31').trying === bytes,
+    has(state.searches, path) && valueAt(state.searches, path, '351:31').trying === bytes,
   )) return x.refuse(7)
   x.cancel(reply(path))
-  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '335:22'), bytes)))
-  narrow(x, path, alter(valueAt(state.searches, path, '336:18'), { good: bytes }))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '353:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '354:18'), { good: bytes }))
 }
 
-/** spec/totem/knet.mu:338 */
+/** spec/totem/knet.mu:356 */
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
-  const search = valueAt(state.searches, path, '339:18')
-  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '340:25'))) {
+  const search = valueAt(state.searches, path, '357:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '358:25'))) {
     state.mtu = x.wrote(10, put(state.mtu, path, search.good))
   }
   narrow(x, path, alter(search, { bad: search.trying }))
 }
 
-/** spec/totem/knet.mu:344 */
+/** spec/totem/knet.mu:362 */
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
-  const options = valueAt(config.links, path.link, '345:19')
+  const options = valueAt(config.links, path.link, '363:19')
   probe(
     x,
     path,
     Search$({
       good: options.leastMtu,
-      bad: int(options.mostMtu + 1, '346:53'),
+      bad: int(options.mostMtu + 1, '364:53'),
       trying: options.mostMtu,
-      before: valueAt(state.mtu, path, '346:107'),
+      before: valueAt(state.mtu, path, '364:107'),
     }),
   )
 }
 
-/** spec/totem/knet.mu:348 */
+/** spec/totem/knet.mu:366 */
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
-  if (x.asked(0, int(search.bad - search.good, '349:8') > 1)) {
-    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '350:42'), 2, '350:41') }))
+  if (x.asked(0, int(search.bad - search.good, '367:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '368:42'), 2, '368:41') }))
   } else {
     state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
     x.arm(again(path), config.every)
-    if (x.asked(2, valueAt(state.mtu, path, '354:10') !== search.before)) {
-      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '354:68') }))
+    if (x.asked(2, valueAt(state.mtu, path, '372:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '372:68') }))
     }
   }
 }
 
-/** spec/totem/knet.mu:357 */
+/** spec/totem/knet.mu:375 */
 function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
   x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
-  x.arm(reply(path), delay(valueAt(config.links, path.link, '360:25').timeout, '360:5'))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '378:25').timeout, '378:5'))
 }
 
 const settingsOfPathMtu: Settings<PathMtuConfig> = {
@@ -1200,17 +1242,17 @@ const settingsOfPathMtu: Settings<PathMtuConfig> = {
 }
 
 const sitesOfPathMtu: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 349, column: 8, text: 'search.bad - search.good > 1' },
-  /* 1 */ { kind: 'assign', file, line: 352, column: 7, text: 'searches := searches - { path }', field: 'searches' },
-  /* 2 */ { kind: 'if', file, line: 354, column: 10, text: 'mtu[path] != search.before' },
-  /* 3 */ { kind: 'assign', file, line: 358, column: 5, text: 'searches[path] := search', field: 'searches' },
-  /* 4 */ { kind: 'assign', file, line: 320, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
-  /* 5 */ { kind: 'assign', file, line: 325, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
-  /* 6 */ { kind: 'assign', file, line: 326, column: 5, text: 'searches := searches - { path }', field: 'searches' },
-  /* 7 */ { kind: 'when', file, line: 333, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
-  /* 8 */ { kind: 'assign', file, line: 335, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
-  /* 9 */ { kind: 'if', file, line: 340, column: 8, text: 'search.trying <= mtu[path]' },
-  /* 10 */ { kind: 'assign', file, line: 340, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+  /* 0 */ { kind: 'if', file, line: 367, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 370, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 372, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 376, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 338, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 343, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 344, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 351, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 353, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 358, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 358, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
 ]
 
 const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
@@ -1225,7 +1267,7 @@ const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
 
 /**
  * Probes the largest size first, and then bisects. Each path has its own search, so an unresponsive path delays no other.
- * (spec/totem/knet.mu:306)
+ * (spec/totem/knet.mu:324)
  */
 export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   hears: LinkUp | LinkDown | GotProbe | GotProbeReply,
@@ -1310,28 +1352,28 @@ function reactOfRekeying(name: string): Reaction<RekeyingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:393 */
+/** spec/totem/knet.mu:411 */
 function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
   const { state } = x
   state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/totem/knet.mu:397 */
+/** spec/totem/knet.mu:415 */
 function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
   const { state } = x
   state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/totem/knet.mu:401 */
+/** spec/totem/knet.mu:419 */
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
-  state.newest = x.wrote(5, int(state.newest + 1, '402:15'))
+  state.newest = x.wrote(5, int(state.newest + 1, '420:15'))
   review(x)
 }
 
-/** spec/totem/knet.mu:405 */
+/** spec/totem/knet.mu:423 */
 function onKeyActivated(x: RekeyingWork): void {
   const { state } = x
   if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // no new key was loaded
@@ -1342,7 +1384,7 @@ function onKeyActivated(x: RekeyingWork): void {
   review(x)
 }
 
-/** spec/totem/knet.mu:410 */
+/** spec/totem/knet.mu:428 */
 function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   const { state } = x
   // the peer already uses this generation or a later one
@@ -1351,7 +1393,7 @@ function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   review(x)
 }
 
-/** spec/totem/knet.mu:420 */
+/** spec/totem/knet.mu:438 */
 function onLinger(x: RekeyingWork): void {
   const { state } = x
   state.oldest = x.wrote(10, state.newest)
@@ -1359,7 +1401,7 @@ function onLinger(x: RekeyingWork): void {
   x.emit(KeysRetired$({ kind: 'KeysRetired' }))
 }
 
-/** spec/totem/knet.mu:416 */
+/** spec/totem/knet.mu:434 */
 function review(x: RekeyingWork): void {
   const { config, state } = x
   if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
@@ -1370,7 +1412,7 @@ function review(x: RekeyingWork): void {
   }
 }
 
-/** spec/totem/knet.mu:391 */
+/** spec/totem/knet.mu:409 */
 function allFollow({ state }: RekeyingReading): boolean {
   return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
 }
@@ -1386,18 +1428,18 @@ const settingsOfRekeying: Settings<RekeyingConfig> = {
 }
 
 const sitesOfRekeying: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 417, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
-  /* 1 */ { kind: 'if', file, line: 418, column: 8, text: 'not allFollow()' },
-  /* 2 */ { kind: 'if', file, line: 418, column: 50, text: 'not armed(linger)' },
-  /* 3 */ { kind: 'assign', file, line: 394, column: 5, text: 'paths := paths + { path }', field: 'paths' },
-  /* 4 */ { kind: 'assign', file, line: 398, column: 5, text: 'paths := paths - { path }', field: 'paths' },
-  /* 5 */ { kind: 'assign', file, line: 402, column: 5, text: 'newest := newest + 1', field: 'newest' },
-  /* 6 */ { kind: 'when', file, line: 406, column: 10, text: 'oldest < newest', reason: 'no new key was loaded' },
-  /* 7 */ { kind: 'assign', file, line: 407, column: 25, text: 'using[path.peer] := newest', field: 'using' },
-  /* 8 */ { kind: 'when', file, line: 411, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'the peer already uses this generation or a later one' },
-  /* 9 */ { kind: 'assign', file, line: 412, column: 5, text: 'using[peer] := generation', field: 'using' },
-  /* 10 */ { kind: 'assign', file, line: 421, column: 5, text: 'oldest := newest', field: 'oldest' },
-  /* 11 */ { kind: 'assign', file, line: 422, column: 5, text: 'using := {}', field: 'using' },
+  /* 0 */ { kind: 'when', file, line: 435, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 436, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 436, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 412, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 416, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 420, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 424, column: 10, text: 'oldest < newest', reason: 'no new key was loaded' },
+  /* 7 */ { kind: 'assign', file, line: 425, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 429, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'the peer already uses this generation or a later one' },
+  /* 9 */ { kind: 'assign', file, line: 430, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 439, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 440, column: 5, text: 'using := {}', field: 'using' },
 ]
 
 const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
@@ -1415,7 +1457,7 @@ const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
 /**
  * Nodes load a new key one by one. The host encrypts for each peer with the newest generation that the peer has used, and also pings
  * with the newest generation of all. Older generations are retired once no reachable peer needs them.
- * (spec/totem/knet.mu:377)
+ * (spec/totem/knet.mu:395)
  */
 export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   hears: LinkUp | LinkDown | KeyLoaded | KeyActivated | KeyUsed,

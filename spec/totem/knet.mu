@@ -11,6 +11,7 @@
 ///
 /// - No message is accepted twice, and no new one is discarded: `neverTwice` and `noneLost`, in `KnetLossy`, `KnetWraps` and
 ///   `KnetRestart`. `KnetReplay` and `KnetShortLife` show the exceptions around a restart.
+/// - A peer notices a restart at the second ping at the latest: `noticed`, in `KnetNoticesRestart`.
 /// - Messages take only links that are up, and a working link comes up: `oneThatIsUp` in `KnetPassive`, `comesUp` in `KnetComesUp`.
 /// - A search on a stable path finds its exact MTU: `exact`, in `KnetMtu`.
 /// - Peers can decrypt each other's frames throughout a key change: `noGap`, in `KnetRekey`.
@@ -122,6 +123,8 @@ machine Links {
     usable: map<Node, list<int>> = {}
     lastPing as "heard": map<Node, Heartbeat> = {}
     windows: map<Node, Seen> = {}
+    /// By peer whose latest ping was behind its messages: the newest message when its pings fell behind.
+    overtaking: map<Node, int> = {}
     udpu: set<Node> = {}
   }
   /// Both timers are armed with durations from their link's options, not with these defaults.
@@ -129,6 +132,8 @@ machine Links {
   timer pong(path: Path) = 250ms
   /// While this timer runs, the peer's stamps must rise. Afterwards any stamp is accepted, since a reboot resets the peer's clock.
   timer trust(peer: Node) = 2 * max([options.timeout for options in values(config.links)])
+  /// While this timer runs, a ping that is behind the peer's messages may only have been overtaken by them.
+  timer reordering(peer: Node) = min([options.interval for options in values(config.links)]) div 2
 
   /// Returns the wait for one pong. It counts from the ping, not from the last pong, so that a node that was itself delayed does not
   /// take the link down.
@@ -227,16 +232,29 @@ machine Links {
     } else if lead(peer, theirs) >= config.stride {
       windows[peer] := withGapUpTo(windows[peer], windows[peer].newest + lead(peer, theirs))
     }
+    if lead(peer, theirs) >= 0 {
+      overtaking := overtaking - { peer }
+      cancel reordering(peer)
+    } else if not isStillBehind(peer, theirs) {
+      overtaking[peer] := windows[peer].newest
+      arm reordering(peer)
+    }
     lastPing[peer] := Heartbeat(stamp, seq: theirs)
     arm trust(peer)
   }
   ignore trust because "the timer is only read with armed()"
+  ignore reordering because "the timer is only read with armed()"
 
   fn lead(peer: Node, theirs: int): int = ahead(theirs, windows[peer].newest, config.numbers)
 
-  /// Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards.
+  fn isStillBehind(peer: Node, theirs: int): bool =
+    peer in overtaking and ahead(theirs, overtaking[peer], config.numbers) < 0
+
+  /// Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards: from that of the previous
+  /// ping, or from that of a message which is too old to have overtaken this ping.
   fn hasRestarted(peer: Node, theirs: int): bool {
     if peer not in windows or lead(peer, theirs) < -config.stride { return true }
+    if isStillBehind(peer, theirs) and not armed(reordering(peer)) { return true }
     if peer not in lastPing { return false }
     let before = lastPing[peer].seq
     return if theirs == 0 then before != 0 else ahead(theirs, before, config.numbers) < 0

@@ -120,22 +120,22 @@ export type Uttered = Rec & { readonly kind: 'Uttered'; readonly copies: number 
 /** spec/totem/models/knet.mu:18 */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly id: number }
 
-/** spec/totem/models/knet.mu:283 */
+/** spec/totem/models/knet.mu:301 */
 export type KnetProbe = Rec & { readonly kind: 'KnetProbe'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:284 */
+/** spec/totem/models/knet.mu:302 */
 export type KnetProbeReply = Rec & { readonly kind: 'KnetProbeReply'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:285 */
+/** spec/totem/models/knet.mu:303 */
 export type Narrow = Rec & { readonly kind: 'Narrow'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:329 */
+/** spec/totem/models/knet.mu:347 */
 export type KnetSealed = Rec & { readonly kind: 'KnetSealed'; readonly generation: number; readonly spare: boolean }
 
-/** spec/totem/models/knet.mu:330 */
+/** spec/totem/models/knet.mu:348 */
 export type ReadKey = Rec & { readonly kind: 'ReadKey' }
 
-/** spec/totem/models/knet.mu:331 */
+/** spec/totem/models/knet.mu:349 */
 export type Unopened = Rec & { readonly kind: 'Unopened' }
 
 export const KnetPingShape: RecordShape = {
@@ -681,19 +681,19 @@ function reactOfOnlyOverLinksThatAreUp(name: string): Reaction<OnlyOverLinksThat
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:230 */
+/** spec/totem/models/knet.mu:248 */
 function onLinkUpOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(0, union(state.paths, setOf<Path>([path])))
 }
 
-/** spec/totem/models/knet.mu:231 */
+/** spec/totem/models/knet.mu:249 */
 function onLinkDownOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(1, without(state.paths, setOf<Path>([path])))
 }
 
-/** spec/totem/models/knet.mu:232 */
+/** spec/totem/models/knet.mu:250 */
 function onCarryOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { paths: taken }: Carry, node: NodeId): void {
   const { state } = x
   x.assert(2, 'oneThatIsUp', size(taken) <= 1 && subset(toSet(taken), state.paths))
@@ -706,9 +706,9 @@ const settingsOfOnlyOverLinksThatAreUp: Settings<OnlyOverLinksThatAreUpConfig> =
 }
 
 const sitesOfOnlyOverLinksThatAreUp: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 230, column: 29, text: 'paths := paths + { path }', field: 'paths' },
-  /* 1 */ { kind: 'assign', file, line: 231, column: 31, text: 'paths := paths - { path }', field: 'paths' },
-  /* 2 */ { kind: 'assert', file, line: 233, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
+  /* 0 */ { kind: 'assign', file, line: 248, column: 29, text: 'paths := paths + { path }', field: 'paths' },
+  /* 1 */ { kind: 'assign', file, line: 249, column: 31, text: 'paths := paths - { path }', field: 'paths' },
+  /* 2 */ { kind: 'assert', file, line: 251, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
 ]
 
 const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
@@ -720,7 +720,7 @@ const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOve
   draft: (before, write) => produce<OnlyOverLinksThatAreUpState, Open<OnlyOverLinksThatAreUpState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:226 */
+/** spec/totem/models/knet.mu:244 */
 export const OnlyOverLinksThatAreUp: Machine<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
   kind: 'monitor',
   name: 'OnlyOverLinksThatAreUp',
@@ -783,7 +783,7 @@ function reactOfRises(name: string): Reaction<RisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:265 */
+/** spec/totem/models/knet.mu:283 */
 function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === 1)) return x.refuse(0) // the other end
@@ -791,7 +791,7 @@ function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   state.wasUp = x.wrote(2, true)
 }
 
-/** spec/totem/models/knet.mu:270 */
+/** spec/totem/models/knet.mu:288 */
 function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 1)) {
@@ -799,13 +799,13 @@ function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:273 */
+/** spec/totem/models/knet.mu:291 */
 function onPlugged(x: RisesWork, node: NodeId): void {
   const { state } = x
   state.wasUp = x.wrote(5, state.isUp)
 }
 
-/** spec/totem/models/knet.mu:274 */
+/** spec/totem/models/knet.mu:292 */
 function onCrashOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, node === 1)) return x.refuse(6) // the other end
@@ -820,15 +820,15 @@ const settingsOfRises: Settings<RisesConfig> = {
 }
 
 const sitesOfRises: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 266, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 1 */ { kind: 'assign', file, line: 267, column: 5, text: 'isUp := true', field: 'isUp' },
-  /* 2 */ { kind: 'assign', file, line: 268, column: 5, text: 'wasUp := true', field: 'wasUp' },
-  /* 3 */ { kind: 'if', file, line: 271, column: 8, text: 'node == 1' },
-  /* 4 */ { kind: 'assign', file, line: 271, column: 20, text: 'isUp := false', field: 'isUp' },
-  /* 5 */ { kind: 'assign', file, line: 273, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
-  /* 6 */ { kind: 'when', file, line: 275, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 7 */ { kind: 'assign', file, line: 276, column: 5, text: 'isUp := false', field: 'isUp' },
-  /* 8 */ { kind: 'assign', file, line: 277, column: 5, text: 'wasUp := false', field: 'wasUp' },
+  /* 0 */ { kind: 'when', file, line: 284, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 1 */ { kind: 'assign', file, line: 285, column: 5, text: 'isUp := true', field: 'isUp' },
+  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'wasUp := true', field: 'wasUp' },
+  /* 3 */ { kind: 'if', file, line: 289, column: 8, text: 'node == 1' },
+  /* 4 */ { kind: 'assign', file, line: 289, column: 20, text: 'isUp := false', field: 'isUp' },
+  /* 5 */ { kind: 'assign', file, line: 291, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
+  /* 6 */ { kind: 'when', file, line: 293, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 7 */ { kind: 'assign', file, line: 294, column: 5, text: 'isUp := false', field: 'isUp' },
+  /* 8 */ { kind: 'assign', file, line: 295, column: 5, text: 'wasUp := false', field: 'wasUp' },
 ]
 
 const rulesOfRises: Rules<RisesConfig, RisesState> = {
@@ -843,7 +843,7 @@ const rulesOfRises: Rules<RisesConfig, RisesState> = {
 
 /**
  * Whether node 1 has had its link up since it started, or since the link was plugged in.
- * (spec/totem/models/knet.mu:260)
+ * (spec/totem/models/knet.mu:278)
  */
 export const Rises: Machine<RisesConfig, RisesState> = {
   kind: 'monitor',
@@ -909,7 +909,7 @@ function reactOfBottleneck(name: string): Reaction<BottleneckWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:294 */
+/** spec/totem/models/knet.mu:312 */
 function onStart(x: BottleneckWork): void {
   const { self } = x
   if (x.asked(0, self === 1)) {
@@ -917,14 +917,14 @@ function onStart(x: BottleneckWork): void {
   }
 }
 
-/** spec/totem/models/knet.mu:297 */
+/** spec/totem/models/knet.mu:315 */
 function onNarrow(x: BottleneckWork, { bytes }: Narrow): void {
   const { state } = x
   state.width = x.wrote(1, bytes)
   state.steady = x.wrote(2, false)
 }
 
-/** spec/totem/models/knet.mu:301 */
+/** spec/totem/models/knet.mu:319 */
 function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   const { state } = x
   if (x.asked(3, bytes === plainLink.mostMtu)) {
@@ -935,17 +935,17 @@ function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   }
 }
 
-/** spec/totem/models/knet.mu:305 */
+/** spec/totem/models/knet.mu:323 */
 function onSendProbeReply(x: BottleneckWork, { path, bytes }: SendProbeReply): void {
   x.send(KnetProbeReply$({ kind: 'KnetProbeReply', bytes }), path.peer)
 }
 
-/** spec/totem/models/knet.mu:306 */
+/** spec/totem/models/knet.mu:324 */
 function onKnetProbe(x: BottleneckWork, { bytes }: KnetProbe, peer: NodeId): void {
   x.emit(GotProbe$({ kind: 'GotProbe', path: Path$({ peer, link: 0 }), bytes }))
 }
 
-/** spec/totem/models/knet.mu:307 */
+/** spec/totem/models/knet.mu:325 */
 function onKnetProbeReply(x: BottleneckWork, { bytes }: KnetProbeReply, peer: NodeId): void {
   x.emit(GotProbeReply$({ kind: 'GotProbeReply', path: Path$({ peer, link: 0 }), bytes }))
 }
@@ -957,12 +957,12 @@ const settingsOfBottleneck: Settings<BottleneckConfig> = {
 }
 
 const sitesOfBottleneck: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 295, column: 8, text: 'self == 1' },
-  /* 1 */ { kind: 'assign', file, line: 298, column: 5, text: 'width := bytes', field: 'width' },
-  /* 2 */ { kind: 'assign', file, line: 299, column: 5, text: 'steady := false', field: 'steady' },
-  /* 3 */ { kind: 'if', file, line: 302, column: 8, text: 'bytes == plainLink.mostMtu' },
-  /* 4 */ { kind: 'assign', file, line: 302, column: 37, text: 'steady := true', field: 'steady' },
-  /* 5 */ { kind: 'if', file, line: 303, column: 8, text: 'bytes <= width' },
+  /* 0 */ { kind: 'if', file, line: 313, column: 8, text: 'self == 1' },
+  /* 1 */ { kind: 'assign', file, line: 316, column: 5, text: 'width := bytes', field: 'width' },
+  /* 2 */ { kind: 'assign', file, line: 317, column: 5, text: 'steady := false', field: 'steady' },
+  /* 3 */ { kind: 'if', file, line: 320, column: 8, text: 'bytes == plainLink.mostMtu' },
+  /* 4 */ { kind: 'assign', file, line: 320, column: 37, text: 'steady := true', field: 'steady' },
+  /* 5 */ { kind: 'if', file, line: 321, column: 8, text: 'bytes <= width' },
 ]
 
 const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
@@ -975,7 +975,7 @@ const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
   draft: (before, write) => produce<BottleneckState, Open<BottleneckState>>(before, write),
 }
 
-/** The path from node 1 to node 2, which silently drops oversized packets. (spec/totem/models/knet.mu:288) */
+/** The path from node 1 to node 2, which silently drops oversized packets. (spec/totem/models/knet.mu:306) */
 export const Bottleneck: Machine<BottleneckConfig, BottleneckState, {
   hears: Narrow | SendProbe | SendProbeReply,
   emits: LinkUp | GotProbe | GotProbeReply,
@@ -1046,39 +1046,39 @@ function reactOfKeyholder(name: string): Reaction<KeyholderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:344 */
+/** spec/totem/models/knet.mu:362 */
 function onStartOfKeyholder(x: KeyholderWork): void {
   const { config } = x
   x.emit(LinkUp$({ kind: 'LinkUp', path: Path$({ peer: config.peer, link: 0 }) }))
   x.arm(speak, 1000)
 }
 
-/** spec/totem/models/knet.mu:348 */
+/** spec/totem/models/knet.mu:366 */
 function onReadKey(x: KeyholderWork): void {
   const { state } = x
-  if (!x.asked(0, max(state.held, '349:10') < 2)) return x.refuse(0) // two changes are enough
-  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '350:22') + 1, '350:22')])))
+  if (!x.asked(0, max(state.held, '367:10') < 2)) return x.refuse(0) // two changes are enough
+  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '368:22') + 1, '368:22')])))
   x.emit(KeyLoaded$({ kind: 'KeyLoaded' }))
 }
 
-/** spec/totem/models/knet.mu:353 */
+/** spec/totem/models/knet.mu:371 */
 function onKeysRetired(x: KeyholderWork): void {
   const { state } = x
-  state.sealing = x.wrote(2, max(state.held, '354:16'))
+  state.sealing = x.wrote(2, max(state.held, '372:16'))
   state.held = x.wrote(3, setOf<number>([state.sealing]))
 }
 
-/** spec/totem/models/knet.mu:357 */
+/** spec/totem/models/knet.mu:375 */
 function onSpeak(x: KeyholderWork): void {
   const { config, state } = x
   x.send(KnetSealed$({ kind: 'KnetSealed', generation: state.sealing, spare: false }), config.peer)
-  if (x.asked(4, state.sealing !== max(state.held, '359:19'))) {
-    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '359:47'), spare: true }), config.peer)
+  if (x.asked(4, state.sealing !== max(state.held, '377:19'))) {
+    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '377:47'), spare: true }), config.peer)
   }
   x.arm(speak, 1000)
 }
 
-/** spec/totem/models/knet.mu:362 */
+/** spec/totem/models/knet.mu:380 */
 function onKnetSealed(x: KeyholderWork, { generation, spare }: KnetSealed, peer: NodeId): void {
   const { state } = x
   if (x.asked(5, has(state.held, generation))) {
@@ -1098,14 +1098,14 @@ const settingsOfKeyholder: Settings<KeyholderConfig> = {
 }
 
 const sitesOfKeyholder: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 349, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
-  /* 1 */ { kind: 'assign', file, line: 350, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 354, column: 5, text: 'sealing := max(held)', field: 'sealing' },
-  /* 3 */ { kind: 'assign', file, line: 355, column: 5, text: 'held := { sealing }', field: 'held' },
-  /* 4 */ { kind: 'if', file, line: 359, column: 8, text: 'sealing != max(held)' },
-  /* 5 */ { kind: 'if', file, line: 363, column: 8, text: 'generation in held' },
-  /* 6 */ { kind: 'assign', file, line: 364, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
-  /* 7 */ { kind: 'if', file, line: 366, column: 15, text: 'not spare' },
+  /* 0 */ { kind: 'when', file, line: 367, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
+  /* 1 */ { kind: 'assign', file, line: 368, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 372, column: 5, text: 'sealing := max(held)', field: 'sealing' },
+  /* 3 */ { kind: 'assign', file, line: 373, column: 5, text: 'held := { sealing }', field: 'held' },
+  /* 4 */ { kind: 'if', file, line: 377, column: 8, text: 'sealing != max(held)' },
+  /* 5 */ { kind: 'if', file, line: 381, column: 8, text: 'generation in held' },
+  /* 6 */ { kind: 'assign', file, line: 382, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
+  /* 7 */ { kind: 'if', file, line: 384, column: 15, text: 'not spare' },
 ]
 
 const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
@@ -1120,7 +1120,7 @@ const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
 
 /**
  * Encrypts and decrypts as the host does. A `spare` datagram is the second copy of a ping, which the peer may be unable to decrypt.
- * (spec/totem/models/knet.mu:334)
+ * (spec/totem/models/knet.mu:352)
  */
 export const Keyholder: Machine<KeyholderConfig, KeyholderState, {
   hears: ReadKey | KeysRetired,
@@ -1179,7 +1179,7 @@ function reactOfOpens(name: string): Reaction<OpensWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:375 */
+/** spec/totem/models/knet.mu:393 */
 function onUnopened(x: OpensWork, node: NodeId): void {
   x.assert(0, 'noGap', false)
 }
@@ -1191,7 +1191,7 @@ const settingsOfOpens: Settings<OpensConfig> = {
 }
 
 const sitesOfOpens: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 375, column: 39, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 393, column: 39, text: 'false' },
 ]
 
 const rulesOfOpens: Rules<OpensConfig, OpensState> = {
@@ -1201,7 +1201,7 @@ const rulesOfOpens: Rules<OpensConfig, OpensState> = {
   draft: (before, write) => produce<OpensState, Open<OpensState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:374 */
+/** spec/totem/models/knet.mu:392 */
 export const Opens: Machine<OpensConfig, OpensState> = {
   kind: 'monitor',
   name: 'Opens',

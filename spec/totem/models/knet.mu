@@ -133,7 +133,7 @@ model KnetLossy {
   monitors Deliveries
   within pings: 1.clock <= 2 and 2.clock <= 2
   sometimes all: size(Deliveries.delivered) == 3
-  expect holds, distinct 68_158
+  expect holds, distinct 94_896
 }
 
 /// Copies of a ping and of a message come after the next ping.
@@ -145,7 +145,7 @@ model KnetLate of KnetLossy {
   }
   within pings: 1.clock <= 2 and 2.clock <= 1
   sometimes all: Deliveries.delivered != {}
-  expect holds, distinct 7_513
+  expect holds, distinct 8_197
 }
 
 /// Numbers wrap after 7, and the sender pings at every third.
@@ -169,13 +169,31 @@ model KnetRestart of KnetLossy {
   }
   within pings: 1.clock <= 3 and 2.clock <= 2
   sometimes anew: 1.startStamp > 0 and 1.seq == 1 and size(Deliveries.delivered) == 3
-  expect holds, distinct 18_829
+  expect holds, distinct 21_092
 }
 
 /// If a node restarts before any ping has reported its messages, the peer misses the restart and discards its first new messages.
 model KnetShortLife of KnetRestart {
   always noneLostAtAll: not Deliveries.lost
   expect violated noneLostAtAll in 11 steps
+}
+
+/// That loss ends with the second ping after the restart.
+model KnetNoticesRestart {
+  nodes talker: 1 of Linked { Links { peers: { 2 }, links: oneLink, tries: 1, lastChance: 1 } }
+  nodes hearer: 1 of Linked { Links { peers: { 1 }, links: oneLink, tries: 1, lastChance: 1 } }
+  world {
+    links stream, delay 0s .. 0s
+    clocks timed, tick 500ms
+    reboots <= 1
+    operator Utter at talker <= 3
+  }
+  monitors Deliveries
+  within pings: 1.clock <= 4 and 2.clock <= 4
+  always noticed:
+    forall peer, ping in 2.lastPing: ping.stamp >= 1.startStamp + 2 implies 2.windows[peer].newest <= 1.seq
+  sometimes afterLoss: Deliveries.lost and 1.uttered in Deliveries.delivered
+  expect holds, distinct 121_307
 }
 
 /// A duplicate that arrives after a restart is delivered again. Unlike those of `totem/envelope`, knet's frames carry no session.

@@ -1,8 +1,8 @@
 /// Faults that the links below a ring may have.
 
 use totem/knet: Links, PathMtu, Rekeying
-use totem/models/knet: KnetLossy, KnetLate, KnetWraps, KnetRestart, KnetActive, KnetPassive, KnetComesUp, KnetMtu,
-  KnetRekey
+use totem/models/knet: KnetLossy, KnetLate, KnetWraps, KnetRestart, KnetNoticesRestart, KnetActive, KnetPassive,
+  KnetComesUp, KnetMtu, KnetRekey
 
 /// The copy from the second link is delivered too.
 mutant MarksNothing of Links on KnetActive {
@@ -26,6 +26,12 @@ mutant BelievesOldPings of Links on KnetLate {
 mutant MissesRestarts of Links on KnetRestart {
   change `if hasRestarted(peer, theirs)` to `if peer not in lastPing`
   caught by noneLost
+}
+
+/// Pings are compared only with each other. After a short incarnation, as many messages are discarded as it had sent.
+mutant ComparesOnlyPings of Links on KnetNoticesRestart {
+  change `if isStillBehind(peer, theirs) and not armed(reordering(peer)) { return true }` to ``
+  caught by noticed
 }
 
 /// Numbers are compared as if they did not wrap.
