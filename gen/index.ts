@@ -148,6 +148,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Insistent: () => import('./totem/models/envelope.ts').then(one => one.Insistent),
   Talker: () => import('./totem/models/evs-order.ts').then(one => one.Talker),
   ExtendedSynchrony: () => import('./totem/models/evs-order.ts').then(one => one.ExtendedSynchrony),
+  LateTalker: () => import('./totem/models/evs-order.ts').then(one => one.LateTalker),
   RingIds: () => import('./totem/models/evs.ts').then(one => one.RingIds),
   Kept: () => import('./totem/models/evs.ts').then(one => one.Kept),
   Cables: () => import('./totem/models/knet.ts').then(one => one.Cables),

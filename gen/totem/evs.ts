@@ -707,14 +707,17 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
 }
 
 /**
- * The services have synchronised on this ring, so the ordinary queue is sent again.
- * (spec/totem/evs/delivery.mu:75)
+ * The services have synchronised on this ring, so the ordinary queue is sent again. It takes over the messages that were queued
+ * after this node's last barrier, which would otherwise wait for the next ring.
+ * (spec/totem/evs/delivery.mu:76)
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   if (!x.asked(167, same(done2, state.ring))) return x.refuse(167) // the synchronisation belongs to an earlier ring
   state.waiting = x.wrote(168, false)
-  if (x.asked(169, size(state.queue) !== 0)) {
+  state.queue = x.wrote(169, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(170, List.of<Body>())
+  if (x.asked(171, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -744,24 +747,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu:28 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(170, isRep(x))) return x.refuse(170) // only the representative announces the ring
+  if (!x.asked(172, isRep(x))) return x.refuse(172) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu:35 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(171, !same(theirs, state.ring))) return x.refuse(171) // it announces this node's own ring
-  state.proc = x.wrote(172, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(173, !same(theirs, state.ring))) return x.refuse(173) // it announces this node's own ring
+  state.proc = x.wrote(174, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu:41 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(173, !same(theirs, state.ring))) return x.refuse(173) // it announces this node's own ring
-  if (!x.asked(174, !has(state.proc, peer))) return x.refuse(174) // the sender is already a candidate
-  state.proc = x.wrote(175, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(175, !same(theirs, state.ring))) return x.refuse(175) // it announces this node's own ring
+  if (!x.asked(176, !has(state.proc, peer))) return x.refuse(176) // the sender is already a candidate
+  state.proc = x.wrote(177, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -784,12 +787,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(176, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(177, !has(accused, self))) return x.refuse(177) // the join lists this node as failed
+  state.heardSeq = x.wrote(178, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(179, !has(accused, self))) return x.refuse(179) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(178, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(178)
+  if (!x.asked(180, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(180)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(179, state.phase === 'Operational')) {
+  if (x.asked(181, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -797,16 +800,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu:100 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(180, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(182, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu:105 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(181, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(182, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(182)
+  if (!x.asked(184, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(184)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -814,9 +817,9 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(185, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(184, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(184)
+  if (!x.asked(186, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(186)
   restoreOldRing(x)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
@@ -826,10 +829,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(185, same(toSet(c.members), candidates(x)))) return x.refuse(185)
-  if (!x.asked(186, c.ring.seq > state.ring.seq)) return x.refuse(186) // an old commit token
+  if (!x.asked(187, same(toSet(c.members), candidates(x)))) return x.refuse(187)
+  if (!x.asked(188, c.ring.seq > state.ring.seq)) return x.refuse(188) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(187, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(187)
+  if (!x.asked(189, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(189)
   enterCommit(x, c)
 }
 
@@ -841,9 +844,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(188, c.ring.seq === state.ring.seq)) return x.refuse(188) // it belongs to another ring
+  if (!x.asked(190, c.ring.seq === state.ring.seq)) return x.refuse(190) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(189, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(189)
+  if (!x.asked(191, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(191)
   enterRecovery(x, c)
 }
 
@@ -854,11 +857,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(190, isRep(x) && !state.originated)) return x.refuse(190)
-  state.originated = x.wrote(191, true)
-  state.flagged = x.wrote(192, size(state.owed) !== 0)
+  if (!x.asked(192, isRep(x) && !state.originated)) return x.refuse(192)
+  state.originated = x.wrote(193, true)
+  state.flagged = x.wrote(194, size(state.owed) !== 0)
   state.saved = x.wrote(
-    193,
+    195,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -1098,7 +1101,7 @@ function deliverMessage(x: EvsWork, m: Mcasted): void {
 
 /**
  * Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
- * (spec/totem/evs/delivery.mu:82)
+ * (spec/totem/evs/delivery.mu:85)
  */
 function cancelHold(x: EvsWork): void {
   const { config, state } = x
@@ -1571,8 +1574,8 @@ const sites: readonly Site[] = [
   /* 41 */ { kind: 'while', file: 'spec/totem/evs/delivery.mu', line: 50, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
   /* 42 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 51, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
   /* 43 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 57, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
-  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 83, column: 10, text: 'held', reason: 'the token is not held' },
-  /* 45 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 5, text: 'held := false', field: 'held' },
+  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 86, column: 10, text: 'held', reason: 'the token is not held' },
+  /* 45 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 87, column: 5, text: 'held := false', field: 'held' },
   /* 46 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 23, column: 5, text: 'aru := oldAru', field: 'aru' },
   /* 47 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 24, column: 5, text: 'high := oldHigh', field: 'high' },
   /* 48 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 25, column: 5, text: 'missed := {}', field: 'missed' },
@@ -1694,33 +1697,35 @@ const sites: readonly Site[] = [
   /* 164 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
   /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
   /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
-  /* 167 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 76, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 77, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 169 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 78, column: 8, text: 'queue != []' },
-  /* 170 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 171 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 173 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 174 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 177 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 179 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 185 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 186 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 187 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 188 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
-  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 167 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 77, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 78, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 170 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 80, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 171 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 81, column: 8, text: 'queue != []' },
+  /* 172 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 173 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 174 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 175 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 176 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 177 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 179 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 180 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 181 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 182 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 186 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 187 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 188 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 191 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 192 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
+  /* 194 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1792,7 +1797,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: 'ac09cc11e7efce17064ac460d90c39047d72082de555a95f28d4e80535317a4f',
+  hash: '711092b1c09ae06eb5175e2a7375489f5d214d999e4cb1c5b4f175323da997d0',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

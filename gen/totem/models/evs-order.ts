@@ -460,3 +460,89 @@ export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchro
   step: (context, state, input, watch) => takeStep(rulesOfExtendedSynchrony, context, state, input, watch),
   quick: quickStep(rulesOfExtendedSynchrony, copyOfExtendedSynchrony),
 }
+
+export interface LateTalkerConfig {}
+
+export interface LateTalkerState {
+  readonly armed: SortedSet<Named>
+}
+
+type LateTalkerGiven = Given<LateTalkerConfig>
+type LateTalkerReading = Reading<LateTalkerConfig, LateTalkerState>
+type LateTalkerWork = Work<LateTalkerConfig, LateTalkerState>
+
+/** The state before `start`. */
+function freshOfLateTalker(): LateTalkerState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfLateTalker(state: LateTalkerState): Open<LateTalkerState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfLateTalker(name: string): Reaction<LateTalkerWork> {
+  return match<string, Reaction<LateTalkerWork>>(name)
+    .with('start', () => () => {})
+    .with('Installed', () => (x, { body }) => onInstalledOfLateTalker(x, body as Installed))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/totem/models/evs-order.mu:209 */
+function onInstalledOfLateTalker(x: LateTalkerWork, { ring }: Installed): void {
+  x.emit(Send$({
+    kind: 'Send',
+    body: Plain$({ kind: 'Plain', payload: Note$({ kind: 'Note', id: 1 }) }),
+    urgent: true,
+  }))
+  x.emit(SyncDone$({ kind: 'SyncDone', ring }))
+}
+
+const settingsOfLateTalker: Settings<LateTalkerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfLateTalker: readonly Site[] = []
+
+const rulesOfLateTalker: Rules<LateTalkerConfig, LateTalkerState> = {
+  state: [],
+  fresh: freshOfLateTalker,
+  react: reactOfLateTalker,
+  draft: (before, write) => produce<LateTalkerState, Open<LateTalkerState>>(before, write),
+}
+
+/**
+ * A service that multicasts in the last moment of the synchronisation, as votequorum does when a quorum device registers then.
+ * (spec/totem/models/evs-order.mu:208)
+ */
+export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
+  hears: Installed,
+  emits: Send | SyncDone,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'LateTalker',
+  module: 'totem/models/evs-order',
+  hash: '140e5c7371e5a4e4e4c1863d81fc4fbbff158fbe3292738c8b8f5ccf2f697ba6',
+  config: settingsOfLateTalker.fields,
+  phases: [],
+  state: rulesOfLateTalker.state,
+  timers: [],
+  receives: [],
+  hears: [InstalledShape],
+  sends: [],
+  emits: [SendShape, SyncDoneShape],
+  sites: sitesOfLateTalker,
+  rules: rulesOfLateTalker,
+  configure: (self, given) => configure(settingsOfLateTalker, self, given),
+  initial: (context, kept) => firstState(rulesOfLateTalker, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfLateTalker, context, state, input, watch),
+  quick: quickStep(rulesOfLateTalker, copyOfLateTalker),
+}

@@ -71,10 +71,13 @@ part of Evs {
     cancelHold()
   }
 
-  /// The services have synchronised on this ring, so the ordinary queue is sent again.
+  /// The services have synchronised on this ring, so the ordinary queue is sent again. It takes over the messages that were queued
+  /// after this node's last barrier, which would otherwise wait for the next ring.
   on SyncDone(ring: done) {
     when done == ring else "the synchronisation belongs to an earlier ring"
     awaitingSync := false
+    queue := queue + urgent
+    urgent := []
     if queue != [] { cancelHold() }
   }
 

@@ -203,3 +203,28 @@ model OrderChaos2 of OrderChaos {
     operator Say at any node <= 4
   }
 }
+
+/// A service that multicasts in the last moment of the synchronisation, as votequorum does when a quorum device registers then.
+machine LateTalker {
+  on Installed(ring) {
+    emit Send(body: Plain(Note(id: 1)), urgent: true)
+    emit SyncDone(ring)
+  }
+}
+
+stack TalkingLate = Evs, LateTalker
+
+/// A message that is queued at the end of the synchronisation is sent on the same ring.
+model OrderAfterSync of RingRules {
+  nodes 1 of TalkingLate { Evs { peers: nodes, seqnoUnchanged: 0 } }
+  world {
+    links stream
+    timers early <= 0
+  }
+  monitors RingIds, ExtendedSynchrony
+  within rings: forall n in nodes: n.highestRingSeq <= 5
+  within hops: forall n in nodes: n.myHop <= 12
+  always noneStranded: forall n in nodes: n.myHop >= 10 implies n.Evs.delivered == 1
+  sometimes rotated: forall n in nodes: n.myHop >= 10
+  expect holds, distinct 105
+}

@@ -1,7 +1,7 @@
 /// Ordering and recovery faults that Totem implementations once had. The hashes name corosync's commits.
 
 use totem/evs: Evs
-use totem/models/evs-order: OrderCrash, OrderSplit
+use totem/models/evs-order: OrderAfterSync, OrderCrash, OrderSplit
 use totem/models/evs-formed: Safe3Split
 
 /// The stored ring sequence number is not incremented at start (3675dace). A restarted representative is back in its old ring, which
@@ -42,4 +42,11 @@ mutant DropsWhatOthersKnow of Evs on Safe3Split {
 mutant NeverWaits of Evs on Safe3Split {
   change `(not store[delivered + 1].safe or delivered + 1 <= safeUpTo)` to `true`
   caught by safeForAll
+}
+
+/// A message that is queued after the node's last barrier stays in the queue of the synchronisation until the next ring.
+mutant StrandsLateMessage of Evs on OrderAfterSync {
+  change `queue := queue + urgent` to ``
+  change `urgent := []` to ``
+  caught by noneStranded
 }
