@@ -44,7 +44,7 @@ export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
-const observedInputs = ['Shot', 'ParametersCompared']
+const observedInputs = ['Shot', 'Ended', 'ParametersCompared']
 
 /** Thrown when a configuration or an option of the simulation is invalid. */
 export class ConfigurationError extends Error {}

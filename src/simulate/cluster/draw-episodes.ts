@@ -138,6 +138,11 @@ export function interruption(r: Random, at: number, stage: Stage, points: readon
   return [{ ...loss(r, at, anyNode(r, stage)), when, aim: r.pick(['emitter', 'emitter', 'peer']) }]
 }
 
+/** The first node to reach a point is cut off at once, so that the others miss its messages in flight. */
+function tear(r: Random, at: number, stage: Stage, when: Trigger): Fault {
+  return { at, kind: 'partition', on: anyNode(r, stage), ms: r.between(4000, 20_000), when, aim: 'emitter' }
+}
+
 const slow = (r: Random, at: number, { names }: Stage, action: string): Fault[] =>
   r.chance(0.5) ? [{ at: at - 1, kind: 'agent-slow', action, on: names, ms: 10_000 }] : []
 
@@ -167,7 +172,18 @@ const interruptedChange: Episode = (r, at, stage) => {
       { at, kind: 'conditional-edit', on: [name], ms: 0 },
     ])
   const on = r.chance(0.4) ? stage.names : anyNode(r, stage)
-  return [...(r.chance(0.8) ? interruption(r, at - 1, stage, ['Revised']) : []), ...on.map(change)]
+  const faults = r.chance(0.5) ? [tear(r, at - 1, stage, 'Revised')] : interruption(r, at - 1, stage, ['Revised'])
+  return [...(r.chance(0.8) ? faults : []), ...on.map(change)]
+}
+
+/** A node is shut down, and its return is interrupted. */
+const interruptedReturn: Episode = (r, at, stage) => {
+  const ms = r.between(3000, 8000)
+  const when = r.pick<Trigger>(['Regular', 'Serving', 'Serving'])
+  return [
+    { at, kind: 'sigterm', unit: 'node', on: anyNode(r, stage), ms },
+    ...(r.chance(0.7) ? [tear(r, at + ms, stage, when)] : interruption(r, at + ms, stage, [when])),
+  ]
 }
 
 /** A node misses changes. The others may then go down, and one of them may lose its disk. */
@@ -229,6 +245,8 @@ const mishaps: readonly Episode[] = [fullDisk, powerLoss, rejoin]
 const disasters: readonly Episode[] = [
   ...[interruptedMove, interruptedMove, interruptedMove, interruptedFencing, interruptedFencing, interruptedChange],
   ...[
+    interruptedChange,
+    interruptedReturn,
     missedChange,
     missedChange,
     restartAll,

@@ -69,7 +69,7 @@ export function drawSetup(r: Random): Setup {
     }
     return { ...drawSite(r, names, confs.conf, ticketing, remotes), ...confs }
   })
-  const brief = !floating && !manual && has(0.35)
+  const brief = !floating && !manual && has(0.5)
   // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
   const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
   const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined

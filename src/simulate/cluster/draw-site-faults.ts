@@ -124,9 +124,38 @@ const rivalGrant: Sequence = (r, at, { primary, backup }) => {
   ]
 }
 
-/** One site is cut off for longer than a lease. The backup may be asked to take over meanwhile. */
+/**
+ * The majority shifts. The backup is cut off for longer than a lease. Around its return, the owner may lose the arbitrator, and either
+ * may restart, most often without its state.
+ */
+const shiftingMajority: Sequence = (r, at, { primary, backup }) => {
+  const back = at + r.between(33_000, 45_000)
+  const ms = r.between(25_000, 45_000)
+  const before = back - r.pick([r.between(0, 1000), r.between(8000, 14_000)])
+  const restart: Fault = {
+    at: back - r.between(0, 1000),
+    kind: r.pick(['state-lost', 'state-lost', 'kill']),
+    unit: 'booth',
+    on: r.pick([member(primary), [arbitrator]]),
+    ms: 500,
+  }
+  return [
+    { at, kind: 'partition', on: backup, ms: back - at },
+    { at: before, kind: 'partition', on: r.pick([primary, [arbitrator]]), ms },
+    ...(r.chance(0.7) ? [{ at: before, kind: 'agent-slow', action: 'stop', on: primary, ms } as const] : []),
+    ...(r.chance(0.6) ? [restart] : []),
+  ]
+}
+
+/** One site is cut off for longer than a lease, perhaps in the middle of a renewal. The backup may be asked to take over meanwhile. */
 const isolation: Sequence = (r, at, { primary, backup }) => [
-  { at, kind: 'partition', on: r.pick([primary, primary, backup]), ms: r.between(45_000, 65_000) },
+  {
+    at,
+    kind: 'partition',
+    on: r.pick([primary, primary, backup]),
+    ms: r.between(45_000, 65_000),
+    ...(r.chance(0.5) && { when: 'WriteTicket' }),
+  },
   ...(r.chance(0.5)
     ? [{ at: at + r.between(10_000, 45_000), kind: 'grant', on: member(backup), subject: 'shop', ms: 0 } as const]
     : []),
@@ -135,8 +164,9 @@ const isolation: Sequence = (r, at, { primary, backup }) => [
 /** Draws one sequence for two sites, of which the first has been granted the ticket. */
 export function drawSiteEpisode(r: Random, at: number, { sites }: Setup): Fault[] {
   const [primary = [], backup = []] = sites.map(namesIn)
-  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, rivalGrant, rivalGrant, isolation]
-  return r.pick([...handovers, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])(r, at, {
+  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck]
+  const splits = [rivalGrant, isolation, isolation, shiftingMajority, shiftingMajority, shiftingMajority]
+  return r.pick([...handovers, ...splits, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])(r, at, {
     primary,
     backup,
   })

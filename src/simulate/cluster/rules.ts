@@ -1,5 +1,7 @@
 import type { Execute } from '../../../gen/cluster/messages.ts'
+import { type Job, sameResource } from '../../../gen/cluster/outcomes.ts'
 import type { NodeId } from '../../core/machine.ts'
+import { same } from '../../core/value.ts'
 import { clusterAt, isQuorate, membersAt } from './daemon-state.ts'
 import { type Machine, type Process, violate, type World } from './world.ts'
 
@@ -66,4 +68,32 @@ export function watchNotifications(world: World): () => void {
   return () => {
     for (const key of awaited.keys()) violate(world, 'toldOfStart', `${key} was not notified of its start`)
   }
+}
+
+/**
+ * Checks that an executor asks for one operation of an instance at a time, except that a stop or demotion interrupts a recurring monitor.
+ * The job queue would hide an overlap from the agents.
+ */
+export function watchExecutors(world: World): void {
+  const running = new WeakMap<Process, Job[]>()
+
+  function begin(process: Process, job: Job): void {
+    const jobs = running.get(process) ?? []
+    const interrupts = job.task === 'stop' || job.task === 'demote'
+    const rival = jobs.find(one => sameResource(one, job) && !(interrupts && one.interval > 0))
+    if (rival)
+      violate(world, 'oneAtATime', `${process.machine.name} asks for ${job.task} of ${job.name} during ${rival.task}`)
+    running.set(process, [...jobs, job])
+  }
+
+  function end(process: Process, job: Job): void {
+    running.set(process, running.get(process)?.filter(one => !same(one, job)) ?? [])
+  }
+
+  world.observers.push({
+    handlerFor: (process, kind) => {
+      const record = kind === 'Run' ? begin : kind === 'Ended' ? end : undefined
+      return record && (signal => record(process, (signal as Execute).job))
+    },
+  })
 }

@@ -1,4 +1,5 @@
 import { watchAssumptions } from './assumptions.ts'
+import { watchBeliefs } from './beliefs.ts'
 import type { CibFacts } from './cib.ts'
 import { watchContact } from './contact.ts'
 import { watchConvergence } from './convergence.ts'
@@ -10,7 +11,7 @@ import { createOracle } from './oracle.ts'
 import { runQuorumDevice } from './quorum-device.ts'
 import { hasRecovered } from './recovery.ts'
 import { checkRestartHolds } from './replication.ts'
-import { watchNotifications, watchQuorum } from './rules.ts'
+import { watchExecutors, watchNotifications, watchQuorum } from './rules.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
 import type { Fault } from './schedule.ts'
 import { membershipTime, type Setup } from './setup.ts'
@@ -62,7 +63,7 @@ export async function runSchedule(
   const contact = watchContact(world)
   const dryRuns = watchDryRuns(world, contact, predict)
   const operator = createOperator(world, dryRuns)
-  watchQuorum(world)
+  for (const watch of [watchQuorum, watchExecutors, watchBeliefs]) watch(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)

@@ -44,6 +44,7 @@ export const triggers = {
   Shoot: 'call of a fence device',
   Shot: 'answer of a fence device',
   Revised: 'stored change',
+  WriteTicket: 'write of a ticket',
   probe: 'probe',
   start: 'start',
   stop: 'stop',

@@ -188,6 +188,8 @@ export function createWorld(
     log: (source, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${source}: ${text}`),
   }
   const drift = r.pick([0, 0.01])
+  // The worst case for a lease: the clocks of the site that gets the ticket first are slow, and all others fast.
+  const opposed = setup.booth !== undefined && r.chance(0.4)
 
   function add(name: string, site: Site | undefined, nodeid: NodeId, units: readonly Unit[], to = machines): void {
     const index = machines.length + satellites.length
@@ -199,7 +201,7 @@ export function createWorld(
       nodeid,
       units,
       r: r.fork(100 + index),
-      rate: 1 + drift * r.between(-1, 1),
+      rate: opposed ? (site === sites[0] ? 0.99 : 1.01) : 1 + drift * r.between(-1, 1),
       disk: createDisk(r.fork(1000 + index), clock.now, { full: has('disk-full'), fsyncFails: has('fsync-fails') }),
       processes: new Map(),
       resources: new Map(),
