@@ -11,17 +11,14 @@ import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
 import type { Violation } from '../../../src/simulate/cluster/world.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Compiler, createCompiler, type FaultyProgram } from './faulty-program.ts'
+import { knownFaults } from './known-faults.ts'
 
 const suite = 'simulation-mutants'
-const files = [
-  'spec/cluster/mutants/attributes.mu',
-  'spec/cluster/mutants/controller.mu',
-  'spec/ticket/mutants/ticket.mu',
-  'spec/ticket/mutants/sites.mu',
-]
 /** The minimum number of mutants that must be caught. */
 const pinned = 30
 const seedsPerRange = 100_000
+/** The seeds lie above those of the suite `simulation`, on which the draws are debugged. */
+const seedBase = 10_000_001
 /** The program is drawn again after this many runs, so that mutants of the same text take turns. */
 const runsPerProgram = 100
 
@@ -31,20 +28,20 @@ const runsPerProgram = 100
  * with that mutant alone, and none with the shipped specs.
  *
  * MUSTER_CAP limits the CPU seconds for which a mutant is sought, and so those of the whole suite. MUSTER_SEED selects the range of
- * seeds, and MUSTER_MUTANTS selects mutants by name.
+ * seeds, and MUSTER_MUTANTS selects other mutants than `knownFaults`.
  */
 export async function simulationMutants(): Promise<SuiteResult> {
   const { MUSTER_MUTANTS, MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 1, MUSTER_CAP = 3600 } = process.env
   const names = MUSTER_MUTANTS?.split(',')
   if (!names && !MUSTER_NIGHTLY) return skipped(suite, 'set MUSTER_NIGHTLY, or MUSTER_MUTANTS=NAME,…')
   compileBriefly()
-  const mutants = (await simulatedMutants()).filter(one => names?.includes(one.name) ?? files.includes(one.file))
+  const mutants = (await simulatedMutants()).filter(one => (names ?? knownFaults).includes(one.name))
   const told: string[] = []
   const tell = (line: string): void => {
     told.push(line)
     if (MUSTER_VERBOSE) process.stderr.write(`${line}\n`)
   }
-  const firstSeed = 1 + seedsPerRange * Number(MUSTER_SEED)
+  const firstSeed = seedBase + seedsPerRange * Number(MUSTER_SEED)
   const { missed, runs } = await hunt(mutants, firstSeed, Number(MUSTER_CAP), tell)
   const matched = mutants.length - missed.length
   tell(`${matched} of ${mutants.length} found in ${runs} runs from seed ${firstSeed}`)
