@@ -14,11 +14,11 @@ const { int } = partialOps(file)
 /**
  * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
  * has a few slots, and an action releases its slot when it ends or after `slotTime`.
- * (spec/cluster/agent-order.mu:13)
+ * (spec/cluster/agent-order.mu:17)
  */
 export type Lane = 'Starts' | 'Probes' | 'Stops' | 'Monitors'
 
-/** The treatment of an agent that an earlier incarnation has started. (spec/cluster/agent-order.mu:28) */
+/** The treatment of an agent that an earlier incarnation has started. (spec/cluster/agent-order.mu:32) */
 export type OrphanTreatment = 'Ended' | 'Await' | 'Kill'
 
 export const LaneShape: EnumShape = {
@@ -46,22 +46,31 @@ export function interruptsMonitors(task: string): boolean {
   return task === 'stop' || task === 'demote'
 }
 
-/** Stops and demotions may have a deadline, and they wait for notifications. (spec/cluster/agent-order.mu:9) */
+/**
+ * The time that an interrupted monitor has left to exit by itself. A monitor that finds a failure often writes a node attribute first,
+ * and that write can cause the stop. Killing the monitor at once would lose the failure.
+ * (spec/cluster/agent-order.mu:10)
+ */
+export function interruptionDelay(): number {
+  return 500
+}
+
+/** Stops and demotions may have a deadline, and they wait for notifications. (spec/cluster/agent-order.mu:13) */
 export function isUrgent(task: string): boolean {
   return interruptsMonitors(task) || task === 'notify'
 }
 
-/** spec/cluster/agent-order.mu:15 */
+/** spec/cluster/agent-order.mu:19 */
 export function laneOf(task: string, interval: number): Lane {
   return task === 'monitor' ? interval > 0 ? 'Monitors' : 'Probes' : isUrgent(task) ? 'Stops' : 'Starts'
 }
 
-/** spec/cluster/agent-order.mu:18 */
+/** spec/cluster/agent-order.mu:22 */
 export function slotsPerLane(cores: number): number {
-  return int(2 * cores, '18:36')
+  return int(2 * cores, '22:36')
 }
 
-/** spec/cluster/agent-order.mu:20 */
+/** spec/cluster/agent-order.mu:24 */
 export function slotTime(lane: Lane): number {
   if (lane === 'Starts') return 2000
   if (lane === 'Probes') return 500
@@ -71,7 +80,7 @@ export function slotTime(lane: Lane): number {
 
 /**
  * An orphan may run until its timeout, since an interrupted start can still bring up a daemon. `timeLeft` is in milliseconds.
- * (spec/cluster/agent-order.mu:31)
+ * (spec/cluster/agent-order.mu:35)
  */
 export function orphanTreatment(isRunning: boolean, timeLeft: number): OrphanTreatment {
   return !isRunning ? 'Ended' : timeLeft > 0 ? 'Await' : 'Kill'

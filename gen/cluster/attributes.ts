@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'c41518d9315cf5e6da176728352d3aecfdb3c91214bb98dc7266413d8ed220f7',
+  hash: 'cbd4d4abe1280ebcbebafedd51b0aae5db86e2089ce85c83688e96e5c7c4a6e8',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

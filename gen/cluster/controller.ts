@@ -45,6 +45,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
 import { type CleanupRequest, afterCleanup, ownProbesDue, resourcesOf, withoutCleanedUp } from '../cluster/cleanup.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
@@ -184,6 +185,7 @@ import {
   historyOf,
   isConfigured,
   isMonitorEntry,
+  isNewFailure,
   isProbe,
   jobFor,
   mustRecord,
@@ -236,6 +238,7 @@ import {
   isUnblocked,
   readySteps,
   runScheduler,
+  stopsSurplusInstance,
   unabortable,
   withHostsRemapped,
   withoutDoubtfulStarts,
@@ -743,13 +746,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:182 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(153, probes)
+  state.inherited = x.wrote(155, probes)
 }
 
 /** spec/cluster/controller.mu:183 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(154, alter(state.replica, { cluster }))
+  state.replica = x.wrote(156, alter(state.replica, { cluster }))
 }
 
 /**
@@ -759,15 +762,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(155, emptySet<NodeId>())
+  state.members = x.wrote(157, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(156, installed)
-  state.members = x.wrote(157, all)
+  state.ring = x.wrote(158, installed)
+  state.members = x.wrote(159, all)
 }
 
 /**
@@ -778,11 +781,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    158,
+    160,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(159, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(161, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -795,9 +798,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(160, now !== state.quorate)) return x.refuse(160) // the value is unchanged
-  state.quorate = x.wrote(161, now)
-  if (x.asked(162, has(keysOf(state.reports), self))) {
+  if (!x.asked(162, now !== state.quorate)) return x.refuse(162) // the value is unchanged
+  state.quorate = x.wrote(163, now)
+  if (x.asked(164, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -807,9 +810,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    163,
+    165,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(163)
+  )) return x.refuse(165)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -822,12 +825,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(164, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(165, put(state.reports, from2, report))
-        if (x.asked(166, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(166, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(167, put(state.reports, from2, report))
+        if (x.asked(168, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(167, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(169, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -835,16 +838,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(168, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(169, union(state.doubts, resources))
+      if (x.asked(170, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(171, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(170, has(keysOf(state.reports), from2))) {
+      if (x.asked(172, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          171,
+          173,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '196:53'), { quorate: now })),
         )
         break matched
@@ -852,9 +855,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(172, has(keysOf(state.reports), from2))) {
+      if (x.asked(174, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          173,
+          175,
           put(
             state.reports,
             from2,
@@ -868,9 +871,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(174, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(176, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          175,
+          177,
           put(
             state.reports,
             from2,
@@ -887,23 +890,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(176, from2 === self)) {
-          state.fenced = x.wrote(177, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(178, from2 === self)) {
+          state.fenced = x.wrote(179, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(178, same(theirs3, state.ring))) {
+      if (x.asked(180, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(179, same(theirs4, state.ring))) {
-        if (x.asked(180, fencer === self)) {
+      if (x.asked(181, same(theirs4, state.ring))) {
+        if (x.asked(182, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -911,7 +914,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(181, has(keysOf(state.reports), from2))) {
+      if (x.asked(183, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -942,14 +945,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(182, done2)) {
+      if (x.asked(184, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(183, done3)) {
+      if (x.asked(185, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -961,9 +964,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(184, has(keysOf(state.reports), from2))) {
+      if (x.asked(186, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          185,
+          187,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '224:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -972,15 +975,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(186, same(theirs, state.ring))) {
+      if (x.asked(188, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(187, same(theirs2, state.ring))) {
-        if (x.asked(188, fencer === self)) {
+      if (x.asked(189, same(theirs2, state.ring))) {
+        if (x.asked(190, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -988,7 +991,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(189, has(keysOf(state.reports), from2))) {
+      if (x.asked(191, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -996,19 +999,19 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       state.replica = x.wrote(
-        190,
+        192,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(191, size(state.index.flying) === 0)) {
+      if (x.asked(193, size(state.index.flying) === 0)) {
         abortTransition(x, 'time has advanced, so failures may have expired')
       }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(192, false)
-      state.fresh = x.wrote(193, false)
+      state.waits = x.wrote(194, false)
+      state.fresh = x.wrote(195, false)
       break matched
     }
     {
@@ -1021,48 +1024,53 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:88)
+ * (spec/cluster/controller/results.mu:90)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
-  if (!x.asked(194, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(194)
-  state.own = x.wrote(195, afterResult(x, state.own, job, ending))
+  if (!x.asked(
+    196,
+    job.interval === 0 ||
+      mustRecord(state.own, job, ending) ||
+      isNewFailure(state.own, job, ending) && awaitsStop(x, job),
+  )) return x.refuse(196)
+  state.own = x.wrote(197, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:95)
+ * (spec/cluster/controller/results.mu:106)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(196, done2 && action !== 'on')) {
-    state.fenced = x.wrote(197, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(198, done2 && action !== 'on')) {
+    state.fenced = x.wrote(199, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(198, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(200, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(199, has(state.rebooting, node) && has(state.members, node))) return x.refuse(199)
+  if (!x.asked(201, has(state.rebooting, node) && has(state.members, node))) return x.refuse(201)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(200, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(202, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(201, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(203, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1072,7 +1080,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(202)
+  if (!x.asked(204, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(204)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1096,7 +1104,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(203, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(205, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1107,14 +1115,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(204, !has(online(x), node2))) {
+      if (x.asked(206, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(205, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(207, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1134,7 +1142,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(206, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(208, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1142,16 +1150,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:74 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(207, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(209, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    208,
+    210,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(209, state.phase === 'Acting')) {
+  if (x.asked(211, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1159,10 +1167,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:80 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
-  state.attributes = x.wrote(211, written)
+  if (!x.asked(212, !same(written, state.attributes))) return x.refuse(212) // nothing has changed
+  state.attributes = x.wrote(213, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(212, state.phase === 'Acting')) {
+  if (x.asked(214, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1172,14 +1180,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(213, state.phase === 'Acting')) return x.refuse(213)
+  if (!x.asked(215, state.phase === 'Acting')) return x.refuse(215)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:92:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        214,
+        216,
         put(
           state.reports,
           n,
@@ -1212,7 +1220,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    215,
+    217,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1233,9 +1241,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(216, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(218, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(217, true)
+  state.held = x.wrote(219, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1246,10 +1254,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(218, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(218)
+  if (!x.asked(220, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(220)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    219,
+    221,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1265,7 +1273,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      220,
+      222,
       hostOf(
         valueAt(
           state.steps,
@@ -1278,7 +1286,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(221, true)
+  state.held = x.wrote(223, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1289,11 +1297,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    222,
+    224,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    223,
+    225,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1317,19 +1325,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(224, state.held || !same(without2, state.unheard))) return x.refuse(224)
-  if (x.asked(225, !same(without2, state.unheard))) {
+  if (!x.asked(226, state.held || !same(without2, state.unheard))) return x.refuse(226)
+  if (x.asked(227, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(226, false)
-  state.unheard = x.wrote(227, without2)
+  state.held = x.wrote(228, false)
+  state.unheard = x.wrote(229, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(228, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(228) // the request is not a shutdown
+  if (!x.asked(230, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(230) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1342,7 +1350,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(229, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(231, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1355,7 +1363,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(230, id === shutdownBarrierId)) return x.refuse(230) // the answer is for the runtime
+  if (!x.asked(232, id === shutdownBarrierId)) return x.refuse(232) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1589,7 +1597,7 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:15)
+ * (spec/cluster/controller/results.mu:17)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
@@ -1601,10 +1609,10 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:18:9'), {
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:20:9'), {
             own: afterResult(
               x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:18:42').own,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:20:42').own,
               job,
               ending,
             ),
@@ -1625,7 +1633,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:25:52'))
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:27:52'))
     )
     finish(x, mine)
     if (x.asked(31, size(mine) !== 0 && !failed(job, ending))) {
@@ -1644,7 +1652,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:43)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:45)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
@@ -1667,13 +1675,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:53)
+ * (spec/cluster/controller/results.mu:55)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(41, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(42, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:56:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:58:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     43,
@@ -1683,8 +1691,8 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:58:46')),
-            'spec/cluster/controller/results.mu:58:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:60:46')),
+            'spec/cluster/controller/results.mu:60:5',
           ),
         }),
       }),
@@ -1703,17 +1711,17 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:76) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:78) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     46,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:77:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:79:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:79:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:81:13')
   finish(
     x,
     setOf<number>(
@@ -2219,85 +2227,88 @@ function computeTransition(x: ControllerWork): void {
   if (x.asked(118, handsOver(transition.work, state.steps))) {
     state.partial = x.wrote(119, true)
   }
+  if (x.asked(120, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(121, true)
+  }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(120, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(121, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(122, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(123, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(122, barredOn(transition.work, h))
+    state.barred = x.wrote(124, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:226)
+ * (spec/cluster/controller/transition.mu:227)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:228:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:229:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(123, has(state.remotes, h))) {
+  if (x.asked(125, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(124, route !== null)) {
-    state.doubted = x.wrote(125, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(126, route !== null)) {
+    state.doubted = x.wrote(127, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(126, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(128, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        127,
+        129,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:237:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:238:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(128, h === place(x))) return // another node runs it
-  state.own = x.wrote(129, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(130, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(130, h === place(x))) return // another node runs it
+  state.own = x.wrote(131, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(132, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:248)
+ * (spec/cluster/controller/transition.mu:249)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:249:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:250:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:251:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:252:59'))
         : false,
   )
-  if (x.asked(131, hostOf(step) === null || unreachable)) {
+  if (x.asked(133, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(132, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(134, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      133,
+      135,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:258:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:259:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(134, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(136, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2310,20 +2321,20 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(135, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(136, withoutMonitor(state.own, job2))
+      if (!x.asked(137, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(138, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(137, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(138, true)
+      if (x.asked(139, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(140, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(139, h3 === place(x))) {
-        state.own = x.wrote(140, withFailuresCleared(state.own, name2))
+      if (x.asked(141, h3 === place(x))) {
+        state.own = x.wrote(142, withFailuresCleared(state.own, name2))
       }
       break matched
     }
@@ -2331,15 +2342,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(141, h4 === place(x))) {
-        state.own = x.wrote(142, withoutHistory(state.own, name3))
+      if (x.asked(143, h4 === place(x))) {
+        state.own = x.wrote(144, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(143, state.exposed)) {
-        if (x.asked(144, h5 === place(x))) {
+      if (x.asked(145, state.exposed)) {
+        if (x.asked(146, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2349,23 +2360,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        145,
+        147,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:288:52')),
-                'spec/cluster/controller/transition.mu:288:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:289:52')),
+                'spec/cluster/controller/transition.mu:289:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(146, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(147, true)
+      if (!x.asked(148, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(149, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2380,23 +2391,23 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:301)
+ * (spec/cluster/controller/transition.mu:302)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(148, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(149, true)
+  if (x.asked(150, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(151, true)
   }
   // no monitor is pending
-  if (!x.asked(150, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(152, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(151, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(153, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(152, true)
+          state.partial = x.wrote(154, true)
           break matched
         }
       }
@@ -2463,6 +2474,23 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
 /** A host's history in the replica. (spec/cluster/controller.mu:246) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '246:58'))
+}
+
+/**
+ * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
+ * (spec/cluster/controller/results.mu:98)
+ */
+function awaitsStop(x: ControllerReading, job: Job): boolean {
+  const { state } = x
+  return state.steps.values.some(
+    s => given(
+      s.deed,
+      it =>
+        it.kind === 'Runs'
+          ? it.host === place(x) && sameResource(it.job, job) && interruptsMonitors(it.job.task)
+          : false,
+    )
+  )
 }
 
 /**
@@ -2551,7 +2579,7 @@ function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<numbe
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:205)
+ * (spec/cluster/controller/transition.mu:206)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2561,16 +2589,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:209 */
+/** spec/cluster/controller/transition.mu:210 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:211:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:212:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:214:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:215:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2578,7 +2606,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:220)
+ * (spec/cluster/controller/transition.mu:221)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2634,27 +2662,27 @@ const sites: readonly Site[] = [
   /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
   /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
   /* 27 */ { kind: 'assign', file, line: 249, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 17, column: 18, text: 'from in keys(reports)' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 18, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 27, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 29, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 33 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 32, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 8, text: 'job.task == "migrate_to"' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 44, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 45, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 38 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 8, text: 'not aborted' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 54, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 55, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 58, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 62, column: 8, text: 'alive or over == {}' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 69, column: 8, text: 'node == self' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 77, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 84, column: 8, text: 'node == self' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 84, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 20, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 24, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 29, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 31, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 33 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 34, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 8, text: 'job.task == "migrate_to"' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 46, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 38 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 49, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 8, text: 'not aborted' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 51, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 56, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 57, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 64, column: 8, text: 'alive or over == {}' },
+  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 71, column: 8, text: 'node == self' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'node == self' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 86, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
   /* 49 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 8, text: 'node == self' },
   /* 50 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 31, column: 8, text: 'node in beingRebooted()' },
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
@@ -2726,117 +2754,119 @@ const sites: readonly Site[] = [
   /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 10, text: 'vacant[ticket] and not done' },
   /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'handsOver(transition.work, steps)' },
   /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 44, text: 'partial := true', field: 'partial' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 12, text: 'remotes != {}' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'h in remotes' },
-  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'route != None' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 240, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 256, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 266, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 74, text: 'partial := true', field: 'partial' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 275, column: 12, text: 'Some(h) == place()' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 12, text: 'Some(h) == place()' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 143 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 283, column: 29, text: 'exposed' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 43, text: 'Some(h) == place()' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 288, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 291, column: 9, text: 'released := true', field: 'released' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 42, text: 'partial := true', field: 'partial' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 151 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 307, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'partial := true', field: 'partial' },
-  /* 153 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 154 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 164 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
-  /* 165 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 166 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 167 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
-  /* 168 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
-  /* 169 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 170 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
-  /* 171 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 172 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
-  /* 173 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 174 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
-  /* 175 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 176 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
-  /* 177 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 178 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
-  /* 179 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 180 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
-  /* 181 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
-  /* 182 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
-  /* 183 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
-  /* 184 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
-  /* 185 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 186 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
-  /* 187 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 188 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
-  /* 189 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
-  /* 190 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 191 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
-  /* 192 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 193 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 89, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 90, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'done and action != "on"' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 96, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 202 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 43, text: 'partial := true', field: 'partial' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 194, column: 12, text: 'remotes != {}' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'h in remotes' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 8, text: 'route != None' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 237, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 255, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 257, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 267, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 273, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 74, text: 'partial := true', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 276, column: 12, text: 'Some(h) == place()' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 276, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 12, text: 'Some(h) == place()' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 145 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 284, column: 29, text: 'exposed' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 284, column: 43, text: 'Some(h) == place()' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 291, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 9, text: 'released := true', field: 'released' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 305, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 42, text: 'partial := true', field: 'partial' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 306, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 153 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 308, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 9, text: 'partial := true', field: 'partial' },
+  /* 155 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 156 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 166 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
+  /* 167 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 168 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 169 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
+  /* 170 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
+  /* 171 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 172 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
+  /* 173 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 174 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
+  /* 175 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 176 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
+  /* 177 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 178 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
+  /* 179 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 180 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
+  /* 181 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 182 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
+  /* 183 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
+  /* 184 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
+  /* 185 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
+  /* 186 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
+  /* 187 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 188 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
+  /* 189 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 190 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
+  /* 191 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
+  /* 192 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 193 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
+  /* 194 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 195 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 204 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 205 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 206 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 207 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2974,7 +3004,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '7959a6082109d85ff5575a453f90187276ed7edfd3f2bcd5cfae5716bd4b428d',
+  hash: 'ed4b7f61313d1e11603035d5ba667543fab6e5bffd20610bf336dbdb09726f4c',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

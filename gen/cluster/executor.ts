@@ -300,14 +300,14 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:116 */
+/** spec/cluster/executor.mu:117 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(25, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:131 */
+/** spec/cluster/executor.mu:132 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(26, announcesRestart(x, job))) return x.refuse(26) // the stop announced no local restart
@@ -342,14 +342,18 @@ function run(x: ExecutorWork, job: Job): void {
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== 'settle')) return // the result of a settling stop is not recorded
-  if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
-  if (x.asked(7, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '112:48'), '112:27'))
+  // it was cancelled meanwhile, and has found no failure
+  if (!x.asked(
+    6,
+    job.interval === 0 || has_(state.recurring, job) || ending.status === 0 && failed(job, ending),
+  )) return
+  if (x.asked(7, has_(state.recurring, job))) {
+    x.arm(again(job), delay(int(job.interval * 1, '113:51'), '113:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:120 */
+/** spec/cluster/executor.mu:121 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -360,7 +364,7 @@ function release(x: ExecutorWork): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:137)
+ * (spec/cluster/executor.mu:138)
  */
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -372,7 +376,7 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:145)
+ * (spec/cluster/executor.mu:146)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
@@ -390,9 +394,9 @@ function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:129) */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:130) */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '129:66').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '130:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -408,15 +412,15 @@ const sites: readonly Site[] = [
   /* 3 */ { kind: 'assign', file, line: 87, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
   /* 4 */ { kind: 'assign', file, line: 89, column: 7, text: 'running := plus(running, job)', field: 'running' },
   /* 5 */ { kind: 'when', file, line: 110, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
-  /* 6 */ { kind: 'when', file, line: 111, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
-  /* 7 */ { kind: 'if', file, line: 112, column: 8, text: 'job.interval > 0' },
-  /* 8 */ { kind: 'when', file, line: 121, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 122, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 138, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job)' },
-  /* 11 */ { kind: 'assign', file, line: 139, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 141, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 147, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 148, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 6 */ { kind: 'when', file, line: 111, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == 0 and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
+  /* 7 */ { kind: 'if', file, line: 113, column: 8, text: 'has(recurring, job)' },
+  /* 8 */ { kind: 'when', file, line: 122, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 123, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 139, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job)' },
+  /* 11 */ { kind: 'assign', file, line: 140, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 142, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 148, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 149, column: 5, text: 'notices[job] := notice', field: 'notices' },
   /* 15 */ { kind: 'assign', file, line: 49, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
   /* 16 */ { kind: 'assign', file, line: 53, column: 34, text: 'notices[job] := notice', field: 'notices' },
   /* 17 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task == "compare"' },
@@ -427,9 +431,9 @@ const sites: readonly Site[] = [
   /* 22 */ { kind: 'assign', file, line: 98, column: 5, text: 'running := minus(running, job)', field: 'running' },
   /* 23 */ { kind: 'where', file, line: 101, column: 60, text: 'jobsOfInstance(running, job) == []' },
   /* 24 */ { kind: 'assign', file, line: 102, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 25 */ { kind: 'assign', file, line: 117, column: 5, text: 'draining := true', field: 'draining' },
-  /* 26 */ { kind: 'when', file, line: 132, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
-  /* 27 */ { kind: 'assign', file, line: 133, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 25 */ { kind: 'assign', file, line: 118, column: 5, text: 'draining := true', field: 'draining' },
+  /* 26 */ { kind: 'when', file, line: 133, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 27 */ { kind: 'assign', file, line: 134, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -459,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'd2087f5acb7ebc1f2f568b59e8d58507a581039a06df8e0c8cadb3ad192d8ecb',
+  hash: '2c268ef13784df7ccc4292e634a906fdf0b179d894c6a76aa458a5f88513ca17',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '69061f532e91e0156abe4cf33ca0cf5cf658b877f34d513a61adbd85af1f795e',
+  hash: '03bc84b8140a606889200edc12aad87b3727fa5ff75dc0bb2305b0e0c346a2c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

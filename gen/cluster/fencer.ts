@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'b12a24f5a2a46f1cd50c1faac44cf468ef6f72f1cf59cdbf42648b7b21369a13',
+  hash: '377d2042a8bbfac658824784e745d7805c2d1fa20ffa294ba2bc40fce628acd1',
   config: settings.fields,
   phases: [],
   state: rules.state,

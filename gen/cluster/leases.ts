@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2d99fc4cc5e4069dd72ac0986b090dbf9ab057486cfd90fb3654780a9032d64c',
+  hash: '33a1ac2930c7c88fddfd4cb906c00dae3824e80b94115c335b190a172dc0ee02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -20,6 +20,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { interruptsMonitors } from '../cluster/agent-order.ts'
 import {
   type Change,
   type Cib,
@@ -46,7 +47,8 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
  *
  * It also names the agent that the resource was started with. The parameters of that start may be secret, so they stay with the
  * node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
- * or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began.
+ * or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began. A failed start or
+ * monitor has `Unrecorded` until its own parameters have been compared, since the change may have been taken back.
  *
  * The numbers are Pacemaker's. Execution status -2 is unknown, -1 pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
  * installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
@@ -59,7 +61,7 @@ const { div, int, itemAt, max, range, replaceAt, round, sum } = partialOps(file)
  * A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
  * `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
  * milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
- * (spec/cluster/outcomes.mu:25)
+ * (spec/cluster/outcomes.mu:27)
  */
 export type Job = Rec & {
   readonly name: string
@@ -74,12 +76,12 @@ export type Job = Rec & {
   readonly notifies: Key | null
 }
 
-/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:39) */
+/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:41) */
 export type Instance = Rec & { readonly name: string; readonly number: number | null }
 
 /**
  * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
- * failure. (spec/cluster/outcomes.mu:43)
+ * failure. (spec/cluster/outcomes.mu:45)
  */
 export type Ending = Rec & {
   readonly status: number
@@ -90,7 +92,7 @@ export type Ending = Rec & {
 
 /**
  * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
- * memory. (spec/cluster/outcomes.mu:47)
+ * memory. (spec/cluster/outcomes.mu:49)
  */
 export type Own = Rec & {
   readonly transient: List<Block>
@@ -201,7 +203,7 @@ export const comparisons: List<Change> = List.of<Change>('Same', 'Restarting', '
 
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:50 */
+/** spec/cluster/outcomes.mu:52 */
 export function nodeHistoryOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -210,17 +212,17 @@ export function nodeHistoryOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:60 */
+/** spec/cluster/outcomes.mu:62 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:62 */
+/** spec/cluster/outcomes.mu:64 */
 export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
-/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:65) */
+/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:67) */
 export function isConfigured(job: Job, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
@@ -229,20 +231,38 @@ export function isConfigured(job: Job, cib: Cib): boolean {
 
 /**
  * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
- * counts as its healthy form. (spec/cluster/outcomes.mu:71)
+ * counts as its healthy form. (spec/cluster/outcomes.mu:73)
  */
 export function failed(job: Job, ending: Ending): boolean {
   return isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
 }
 
-/** spec/cluster/outcomes.mu:73 */
+/** spec/cluster/outcomes.mu:75 */
 export function isFailure(task: string, interval: number, expected: number, status: number, given2: number): boolean {
   const code: number = given2 === 190 ? 0 : given2 === 191 ? 8 : given2
   const answered = task === 'monitor' && interval === 0 && (code === 0 || code === 7 || code === 8)
   return status !== 0 || code !== expected && !answered
 }
 
-/** spec/cluster/outcomes.mu:82 */
+/**
+ * The comparison with the parameters of the last failure, rather than with those of the start. Its expected exit code marks it.
+ * (spec/cluster/outcomes.mu:85)
+ */
+export function failureComparisonFor(h: History): Job {
+  return alter(jobFor(h, 'compare', 0), { expected: 1 })
+}
+
+/** spec/cluster/outcomes.mu:86 */
+export function comparesFailure(job: Job): boolean {
+  return job.task === 'compare' && job.expected === 1
+}
+
+/** spec/cluster/outcomes.mu:87 */
+export function awaitsComparison(o: Outcome): boolean {
+  return o.latest && o.parameters === 'Unrecorded'
+}
+
+/** spec/cluster/outcomes.mu:89 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -261,57 +281,57 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 
 /**
  * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
- * (spec/cluster/outcomes.mu:98)
+ * (spec/cluster/outcomes.mu:105)
  */
 export function isAction(task: string): boolean {
   return !among<string>(task, 'notify', 'reload-agent', 'compare', 'asyncmon')
 }
 
-/** spec/cluster/outcomes.mu:99 */
+/** spec/cluster/outcomes.mu:106 */
 export function isActionEntry(o: Outcome): boolean {
   return o.interval === 0 && !o.latest && isAction(o.task)
 }
 
-/** spec/cluster/outcomes.mu:100 */
+/** spec/cluster/outcomes.mu:107 */
 export function isMonitorEntry(o: Outcome): boolean {
   return o.interval > 0 && !o.latest
 }
 
-/** spec/cluster/outcomes.mu:102 */
+/** spec/cluster/outcomes.mu:109 */
 export function lastAction(entries: List<Outcome>): Outcome | null {
   return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== -1)))
 }
 
 /**
  * Whether an entry is the pending one of this operation, or the latest result of this monitor.
- * (spec/cluster/outcomes.mu:106)
+ * (spec/cluster/outcomes.mu:113)
  */
 export function tracks(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval && (o.status === -1 || isMonitorEntry(o))
 }
 
-/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:110) */
+/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:117) */
 export function showsFailure(o: Outcome): boolean {
   return !among<number>(o.status, -2, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
 }
 
-/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:114) */
+/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:121) */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
 /**
  * The index after the last history whose name is at most `name`, by binary search.
- * (spec/cluster/outcomes.mu:117)
+ * (spec/cluster/outcomes.mu:124)
  */
 export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '120:3')
-    const middle = div(int(low + high, '121:19'), 2, '121:18')
-    if (compare(itemAt(histories, middle, '122:8').name, name2) <= 0) {
-      low = int(middle + 1, '122:48')
+    round(turn, 64, '127:3')
+    const middle = div(int(low + high, '128:19'), 2, '128:18')
+    if (compare(itemAt(histories, middle, '129:8').name, name2) <= 0) {
+      low = int(middle + 1, '129:48')
     } else {
       high = middle
     }
@@ -321,22 +341,22 @@ export function upperBoundOf(histories: List<History>, name2: string): number {
 
 /**
  * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
- * (spec/cluster/outcomes.mu:128)
+ * (spec/cluster/outcomes.mu:135)
  */
 export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
-  let at2: number = int(behind - 1, '129:12')
+  let at2: number = int(behind - 1, '136:12')
   const limit = behind
-  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '130:21').name === job.name; turn++) {
-    round(turn, limit, '130:3')
-    if (itemAt(histories, at2, '131:8').number === job.number) {
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '137:21').name === job.name; turn++) {
+    round(turn, limit, '137:3')
+    if (itemAt(histories, at2, '138:8').number === job.number) {
       return at2
     }
-    at2 = int(at2 - 1, '132:11')
+    at2 = int(at2 - 1, '139:11')
   }
   return -1
 }
 
-/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:138) */
+/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:145) */
 export function historyOf(own: Own, job: Job): History {
   const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0
@@ -350,17 +370,17 @@ export function historyOf(own: Own, job: Job): History {
         changedSinceStart: null,
         cleanedUp: false,
       })
-    : itemAt(own.histories, at2, '150:10')
+    : itemAt(own.histories, at2, '157:10')
 }
 
-/** spec/cluster/outcomes.mu:152 */
+/** spec/cluster/outcomes.mu:159 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   return historyOf(own, job).outcomes
 }
 
 /**
  * Replaces the job's history. Among the instances of a resource, the most recently written comes last.
- * (spec/cluster/outcomes.mu:155)
+ * (spec/cluster/outcomes.mu:162)
  */
 export function withHistory(own: Own, job: Job, now: History): Own {
   let histories: List<History> = own.histories
@@ -369,34 +389,34 @@ export function withHistory(own: Own, job: Job, now: History): Own {
   if (at2 < 0) {
     return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
   }
-  for (const i of range(int(at2 + 1, '162:13'), int(behind - 1, '162:23'), '162:12').items) {
-    const key = int(i - 1, '162:47')
-    histories = replaceAt(histories, key, itemAt(histories, i, '162:57'), '162:37')
+  for (const i of range(int(at2 + 1, '169:13'), int(behind - 1, '169:23'), '169:12').items) {
+    const key = int(i - 1, '169:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '169:57'), '169:37')
   }
-  const key2 = int(behind - 1, '163:13')
-  histories = replaceAt(histories, key2, now, '163:3')
+  const key2 = int(behind - 1, '170:13')
+  histories = replaceAt(histories, key2, now, '170:3')
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:166 */
+/** spec/cluster/outcomes.mu:173 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
 }
 
-/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:170) */
+/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:177) */
 export function asDefinedBy(history: History, job: Job): History {
   return alter(history, { class: job.class, provider: job.provider, type: job.type, changedSinceStart: null })
 }
 
 /**
  * Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
- * (spec/cluster/outcomes.mu:176)
+ * (spec/cluster/outcomes.mu:183)
  */
 export function cancelsMonitors(job: Job): boolean {
   return job.interval === 0 && isAction(job.task)
 }
 
-/** Records an operation as pending. Notifications are not recorded. (spec/cluster/outcomes.mu:179) */
+/** Records an operation as pending. Notifications are not recorded. (spec/cluster/outcomes.mu:186) */
 export function withPendingOperation(own: Own, job: Job): Own {
   if (job.task === 'notify') {
     return own
@@ -415,15 +435,42 @@ export function withPendingOperation(own: Own, job: Job): Own {
 
 /**
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
- * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:196)
+ * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:203)
  */
 export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
-  return outcomesOf(own, job).items.some(o => tracks(o, job) && (o.status !== ending.status || o.code !== ending.code))
+  return outcomesOf(own, job).items.some(
+    o => tracks(o, job) && o.status !== 1 && (o.status !== ending.status || o.code !== ending.code) ||
+      o.status === -1 && interruptsMonitors(o.task) && isNewFailure(own, job, ending)
+  )
+}
+
+/**
+ * Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
+ * or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
+ * (spec/cluster/outcomes.mu:210)
+ */
+export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
+  const all = outcomesOf(own, job)
+  const since = drop(
+    all,
+    max(
+      concat(
+        List.of<number>(0),
+        new List<number>(
+          indices(all).items.filter(
+            i => isActionEntry(itemAt(all, i, '212:80')) && itemAt(all, i, '212:92').status !== -1
+          ),
+        ),
+      ),
+      '212:25',
+    ),
+  )
+  return failed(job, ending) && !since.items.some(o => isOfMonitor(o, job) && showsFailure(o))
 }
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:201)
+ * does. (spec/cluster/outcomes.mu:218)
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   let history: History = historyOf(own, job)
@@ -436,6 +483,9 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
   }
   history = alter(history, { outcomes: new List<Outcome>(history.outcomes.items.filter(o3 => !tracks(o3, job))) })
   const result = completing(begun, outcome(job, ending.status, ending.code, ending.at, false))
+  if (comparesFailure(job)) {
+    return begun === null ? own : withHistory(own, job, withFailureCompared(history, result))
+  }
   if (among<string>(job.task, 'compare', 'reload-agent')) {
     return begun === null ? own : withHistory(own, job, withParametersSettled(history, result))
   }
@@ -479,7 +529,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
 
 /**
  * Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
- * (spec/cluster/outcomes.mu:238)
+ * (spec/cluster/outcomes.mu:258)
  */
 export function recordAction(history: History, job: Job, result: Outcome): History {
   let history2: History = history
@@ -497,7 +547,7 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
 /**
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:247)
+ * (spec/cluster/outcomes.mu:267)
  */
 export function completing(begun: Outcome | null, result: Outcome): Outcome {
   if (begun === null) return result
@@ -511,7 +561,7 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
 
 /**
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
- * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:260)
+ * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:280)
  */
 export function provesNothing(history: History, result: Outcome): boolean {
   return history.changedSinceStart !== null &&
@@ -520,7 +570,7 @@ export function provesNothing(history: History, result: Outcome): boolean {
 
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
- * (spec/cluster/outcomes.mu:265)
+ * (spec/cluster/outcomes.mu:285)
  */
 export function withParametersSettled(history: History, result: Outcome): History {
   let history2: History = history
@@ -528,18 +578,34 @@ export function withParametersSettled(history: History, result: Outcome): Histor
     return history2
   }
   const change: Change = (result.task === 'compare' && includes(indices(comparisons), result.code)
-    ? itemAt(comparisons, result.code, '268:78')
+    ? itemAt(comparisons, result.code, '288:78')
     : showsFailure(result) ? 'Restarting' : 'Same') as Change
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
 }
 
 /**
+ * Applies the comparison of the last failure, unless the definition has changed again meanwhile.
+ * (spec/cluster/outcomes.mu:295)
+ */
+export function withFailureCompared(history: History, result: Outcome): History {
+  if (result.parameters !== 'Same') {
+    return history
+  }
+  const change: Change = (result.status === 0 && result.code === 0 ? 'Same' : 'Restarting') as Change
+  return alter(history, {
+    outcomes: new List<Outcome>(
+      history.outcomes.items.map(o => awaitsComparison(o) ? alter(o, { parameters: change }) : o),
+    ),
+  })
+}
+
+/**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:275)
+ * (spec/cluster/outcomes.mu:304)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '276:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '305:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -556,12 +622,12 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:290 */
+/** spec/cluster/outcomes.mu:319 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:294) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:323) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -571,7 +637,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
 
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
- * (spec/cluster/outcomes.mu:300)
+ * (spec/cluster/outcomes.mu:329)
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
@@ -585,7 +651,7 @@ export function withoutFailures(h: History): History {
 
 /**
  * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
- * (spec/cluster/outcomes.mu:310)
+ * (spec/cluster/outcomes.mu:339)
  */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -597,7 +663,11 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
               changedSinceStart: mayRun(h.outcomes) ? 'Unrecorded' : null,
               outcomes: new List<Outcome>(
                 h.outcomes.items.map(
-                  o => isActionEntry(o) && o.status !== -1 ? o : alter(o, { parameters: 'Restarting' })
+                  o => isActionEntry(o) && o.status !== -1
+                    ? o
+                    : o.latest && among<string>(o.task, 'start', 'monitor')
+                        ? alter(o, { parameters: 'Unrecorded' })
+                        : alter(o, { parameters: 'Restarting' })
                 ),
               ),
             })
@@ -608,7 +678,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:326)
+ * (spec/cluster/outcomes.mu:357)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -617,7 +687,7 @@ export function withoutHistory(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:332 */
+/** spec/cluster/outcomes.mu:363 */
 export function hasConfiguredAgent(h: History, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -626,7 +696,7 @@ export function hasConfiguredAgent(h: History, cib: Cib): boolean {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:336)
+ * (spec/cluster/outcomes.mu:367)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
@@ -635,7 +705,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
 /**
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
- * (spec/cluster/outcomes.mu:341)
+ * (spec/cluster/outcomes.mu:372)
  */
 export function withoutMonitor(own: Own, job: Job): Own {
   const all = outcomesOf(own, job)
@@ -645,16 +715,16 @@ export function withoutMonitor(own: Own, job: Job): Own {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '345:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '376:79')))),
         ),
-        '345:24',
+        '376:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '349:27').latest &&
-    itemAt(current, 1, '349:56').status === 0 &&
-    !showsFailure(itemAt(current, 1, '349:100'))
+    itemAt(current, 0, '380:27').latest &&
+    itemAt(current, 1, '380:56').status === 0 &&
+    !showsFailure(itemAt(current, 1, '380:100'))
   const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
@@ -665,12 +735,12 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** spec/cluster/outcomes.mu:358 */
+/** spec/cluster/outcomes.mu:389 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:361) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:392) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -685,13 +755,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:372)
+ * (spec/cluster/outcomes.mu:403)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:385) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:416) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -700,7 +770,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:391)
+ * (spec/cluster/outcomes.mu:422)
  */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
@@ -708,7 +778,7 @@ export function isSeenRunning(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:395)
+ * (spec/cluster/outcomes.mu:426)
  */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -725,7 +795,7 @@ export function runs(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:406)
+ * (spec/cluster/outcomes.mu:437)
  */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -740,14 +810,14 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:416) */
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:447) */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === 'demote' && showsFailure(o)
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:422) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:453) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

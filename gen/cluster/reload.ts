@@ -2,7 +2,7 @@
 
 import { emptySet, size, subset } from '../../src/core/ops.ts'
 import { List, type SortedSet } from '../../src/core/value.ts'
-import { type Job, type Own, jobFor } from '../cluster/outcomes.ts'
+import { type Job, type Own, awaitsComparison, failureComparisonFor, jobFor } from '../cluster/outcomes.ts'
 import type { Change } from '../policy/cib.ts'
 
 /**
@@ -23,9 +23,15 @@ export function parameterChange(differing: SortedSet<string>, ofStart: boolean, 
   return size(differing) === 0 ? 'Same' : subset(differing, reloadable) && !ofStart ? 'Reloadable' : 'Restarting'
 }
 
-/** The comparisons that are due on a node. (spec/cluster/reload.mu:17) */
+/**
+ * The comparisons that are due on a node, at most one for each resource. The parameters of the last failure are compared too, because
+ * the scheduler clears a fail count if they have changed. `FailureChangedBack` (cluster/models/ordinary-day) checks that.
+ * (spec/cluster/reload.mu:18)
+ */
 export function comparisonsDue(own: Own): List<Job> {
   return new List<Job>(
-    own.histories.items.filter(h => h.changedSinceStart === 'Unrecorded').map(h => jobFor(h, 'compare', 0)),
+    own.histories.items.filter(
+      h => h.changedSinceStart === 'Unrecorded' || h.outcomes.items.some(o => awaitsComparison(o))
+    ).map(h => h.changedSinceStart === 'Unrecorded' ? jobFor(h, 'compare', 0) : failureComparisonFor(h)),
   )
 }

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '4ce653ce054083aa188739ce5cba2e628943d8267409d0514081ca75fca66b82',
+  hash: 'fa6a6f08fcb410a0c61a310190f5ceb931b1420df70be656f9fe215ec52a5579',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '444bfe54e977853ff6993485d4866cb10b3da972767a76aef9a552a2ad430904',
+  hash: 'bde690c16d95be4ff548a4c2f15bf7cbbb55c836cbfb7c3865a6aed13a80097d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -38,6 +38,7 @@ import {
   type Work_,
   promoted,
   stopped,
+  topOf,
 } from '../policy/state.ts'
 import { operationOptions } from '../policy/unpack/failures.ts'
 import { durationValue } from '../policy/values.ts'
@@ -534,4 +535,24 @@ export function expectedExitCode(resource: Resource, interval: number): number {
     it => it !== null ? it : 0,
   )
   return role === promoted ? 8 : role === stopped ? 7 : 0
+}
+
+/**
+ * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
+ * score applies to no other instance, so only a further transition can promote one that takes its place.
+ * (spec/cluster/steps.mu:277)
+ */
+export function stopsSurplusInstance(transition: Transition): boolean {
+  const work = transition.work
+  return transition.synapses.items.some(
+    s => itemAt(work.actions, s.action, '281:7').task === 'Stop' &&
+      given(
+        itemAt(work.actions, s.action, '282:19').resource,
+        it =>
+          it !== null
+            ? itemAt(work.resources, it, '283:22').removed &&
+                itemAt(work.resources, topOf(work, it), '283:52').promotable
+            : false,
+      )
+  )
 }

@@ -5,6 +5,10 @@
 /// the stop that recovers from it.
 fn interruptsMonitors(task: text): bool = task == "stop" or task == "demote"
 
+/// The time that an interrupted monitor has left to exit by itself. A monitor that finds a failure often writes a node attribute first,
+/// and that write can cause the stop. Killing the monitor at once would lose the failure.
+fn interruptionDelay(): duration = 500ms
+
 /// Stops and demotions may have a deadline, and they wait for notifications.
 fn isUrgent(task: text): bool = interruptsMonitors(task) or task == "notify"
 

@@ -108,8 +108,9 @@ machine Executor {
   /// Passes a result to the controller, and schedules the next run of a recurring operation.
   routine report(job: Job, ending: AgentResult) {
     when job.task != "settle" else "the result of a settling stop is not recorded"
-    when job.interval == 0 or has(recurring, job) else "it was cancelled meanwhile"
-    if job.interval > 0 { arm nextRun(job) for job.interval * 1ms }
+    when job.interval == 0 or has(recurring, job) or ending.status == 0 and failed(job, ending)
+      else "it was cancelled meanwhile, and has found no failure"
+    if has(recurring, job) { arm nextRun(job) for job.interval * 1ms }
     emit Finished(job, ending)
   }
 

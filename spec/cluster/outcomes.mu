@@ -9,7 +9,8 @@
 ///
 /// It also names the agent that the resource was started with. The parameters of that start may be secret, so they stay with the
 /// node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
-/// or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began.
+/// or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began. A failed start or
+/// monitor has `Unrecorded` until its own parameters have been compared, since the change may have been taken back.
 ///
 /// The numbers are Pacemaker's. Execution status -2 is unknown, -1 pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
 /// installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
@@ -18,6 +19,7 @@ use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry, Paramet
 use policy/scores: infinity, plus
 use policy/state: ActionKey
 use policy/values: NameValueSet, Value
+use cluster/agent-order: interruptsMonitors
 
 /// A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
 /// `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
@@ -78,6 +80,11 @@ fn isFailure(task: text, interval: int, expected: int, status: int, given: int):
 
 /// The exit codes of `compare`.
 const comparisons: list<ParameterChange> = [Same, Restarting, Reloadable]
+
+/// The comparison with the parameters of the last failure, rather than with those of the start. Its expected exit code marks it.
+fn failureComparisonFor(h: History): Job = jobFor(h, "compare", 0) with { expected: 1 }
+fn comparesFailure(job: Job): bool = job.task == "compare" and job.expected == 1
+fn awaitsComparison(o: OpHistoryEntry): bool = o.isLastFailure and o.parameters == Unrecorded
 
 fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEntry =
   OpHistoryEntry(
@@ -194,7 +201,17 @@ fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
 /// Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
 /// way therefore counts as one failure, and its recovery is reported.
 fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool =
-  exists o in outcomesOf(own, job): tracks(o, job) and (o.status != ending.status or o.code != ending.code)
+  exists o in outcomesOf(own, job):
+    tracks(o, job) and o.status != 1 and (o.status != ending.status or o.code != ending.code)
+      or o.status == -1 and interruptsMonitors(o.task) and isNewFailure(own, job, ending)
+
+/// Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
+/// or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
+fn isNewFailure(own: NodeHistory, job: Job, ending: AgentResult): bool {
+  let all = outcomesOf(own, job)
+  let since = drop(all, max([0] + [i for i in indices(all) where isActionEntry(all[i]) and all[i].status != -1]))
+  return failed(job, ending) and no o in since: isOfMonitor(o, job) and showsFailure(o)
+}
 
 /// Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
 /// does.
@@ -207,6 +224,9 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
   if job.task == "notify" or overtaken { return own }
   history.entries := [o for o in history.entries where not tracks(o, job)]
   let result = completing(begun, outcome(job, ending.status, ending.code, ending.at, false))
+  if comparesFailure(job) {
+    return if begun == None then own else withHistory(own, job, withFailureCompared(history, result))
+  }
   if job.task in { "compare", "reload-agent" } {
     return if begun == None then own else withHistory(own, job, withParametersSettled(history, result))
   }
@@ -271,6 +291,15 @@ fn withParametersSettled(inout history: History, result: OpHistoryEntry) {
   history.changedSinceStart := if change == Same then None else Some(change)
 }
 
+/// Applies the comparison of the last failure, unless the definition has changed again meanwhile.
+fn withFailureCompared(history: History, result: OpHistoryEntry): History {
+  if result.parameters != Same { return history }
+  let change: ParameterChange = if result.status == 0 and result.code == 0 then Same else Restarting
+  return history with {
+    entries: [if awaitsComparison(o) then o with { parameters: change } else o for o in history.entries]
+  }
+}
+
 /// Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
 fn withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool): NodeHistory {
   let before = sum([f.count for f in own.failures where isOf(f, job)])
@@ -314,7 +343,9 @@ fn withOutdatedParameters(own: NodeHistory, names: set<text>): NodeHistory =
       else h with {
         changedSinceStart: if mayRun(h.entries) then Some(Unrecorded) else None,
         entries: [
-          if isActionEntry(o) and o.status != -1 then o else o with { parameters: Restarting }
+          if isActionEntry(o) and o.status != -1 then o
+          else if o.isLastFailure and o.task in { "start", "monitor" } then o with { parameters: Unrecorded }
+          else o with { parameters: Restarting }
           for o in h.entries
         ]
       }

@@ -6,7 +6,7 @@ use policy/cib: Cib, OpHistoryEntry
 use policy/unpack/failures: operationOptions
 use policy/scheduler: Transition, schedule
 use policy/scores: infinity
-use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped
+use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped, topOf
 use policy/values: durationValue
 
 /// The action of a step. `host` is a node's index in the CIB.
@@ -270,4 +270,17 @@ fn expectedExitCode(resource: Resource, interval: int): int {
     None => 0
   }
   return if role == promoted then 8 else if role == stopped then 7 else 0
+}
+
+/// Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
+/// score applies to no other instance, so only a further transition can promote one that takes its place.
+fn stopsSurplusInstance(transition: Transition): bool {
+  let work = transition.work
+  return
+    exists s in transition.synapses:
+      work.actions[s.action].task == Stop
+        and match work.actions[s.action].resource {
+          Some(r) => work.resources[r].removed and work.resources[topOf(work, r)].promotable
+          None => false
+        }
 }

@@ -1,4 +1,6 @@
+import { isHarmful, resourceOf } from './harm.ts'
 import type { Difference } from './pair.ts'
+import { parameterChangedBy } from './scenario.ts'
 
 interface Accepted {
   /** The name under which src/docs/run/oracle.md gives the reason. */
@@ -6,7 +8,12 @@ interface Accepted {
   readonly covers: (difference: Difference) => boolean
 }
 
-/** The differences in which Muster's behaviour is intended. Each rule is as narrow as its cause, so that it hides no other fault. */
+/** The name of the rule that accepts a difference. No rule applies if Muster is the more disruptive side. */
+export function acceptedAs(difference: Difference): string | undefined {
+  return isHarmful(difference) ? undefined : accepted.find(one => one.covers(difference))?.name
+}
+
+/** The differences in which Muster's behaviour is intended. Where Pacemaker's log shows the cause, the rule requires that line. */
 export const accepted: readonly Accepted[] = [
   {
     name: 'Pacemaker does not settle',
@@ -14,45 +21,76 @@ export const accepted: readonly Accepted[] = [
   },
   {
     name: 'Pacemaker restarts an instance that it renumbers',
-    covers: difference =>
-      /^(?:node loss|node return|end of standby|end of node attribute|clear|ban|move|crash|failing \w+):/.test(
-        difference.kind,
-      ) && onlyInClones(difference, /^<clone/, (ours, theirs) => isRestartOf(theirs, ours)),
-  },
-  {
-    name: 'Pacemaker misses a changed parameter after a demotion',
-    covers: difference =>
-      /^(?:reloadable )?parameter(?: changed back)?:/.test(difference.kind) &&
-      onlyInClones(difference, /name="promotable"/, (ours, theirs) =>
-        difference.kind.startsWith('reloadable') ? ours === 'reload-agent' && theirs === '' : isRestartOf(ours, theirs),
-      ),
+    covers: difference => {
+      const isRenumbered = ({ resource, host, ours, theirs }: Actions): boolean =>
+        addsRestart(theirs, ours) && decided(difference, `(Move|Stop) ${resource}:\\d+ \\( (\\w+ )?${host} `)
+      return difference.converged && explains(difference, isRenumbered)
+    },
   },
   {
     name: 'Pacemaker restarts resources for a reloadable parameter',
-    covers: difference =>
-      difference.kind.startsWith('reloadable parameter') &&
-      difference.converged &&
-      [...difference.ours.actions.values()].includes('reload-agent') &&
-      differingActions(difference).every(
-        ({ ours, theirs }) => ['', 'reload-agent'].includes(ours) && isRestart(theirs),
-      ),
+    covers: difference => {
+      const { kind, scenario, ours } = difference
+      const needsNoRestart = (resource: string): boolean =>
+        kind.startsWith('reloadable parameter') ||
+        !scenario.steps.some(step => step.kind.startsWith('parameter') && parameterChangedBy(step) === resource)
+      const reloaded = [...ours.actions].flatMap(([key, all]) => (all === 'reload-agent' ? [resourceOf(key)] : []))
+      const isCause = (resource: string): boolean =>
+        reloaded.includes(resource) &&
+        needsNoRestart(resource) &&
+        decided(difference, `(Restart ${resource}\\b.* due to resource definition change|Promote ${resource}\\b)`)
+      return (
+        reloaded.some(isCause) &&
+        countsAlike(difference) &&
+        differingActions(difference).length > 0 &&
+        differingActions(difference).every(one => isCause(one.resource) || isRestartedDependent(difference, one))
+      )
+    },
   },
   {
     name: 'Pacemaker restarts dependents while it probes again',
-    covers: ({ kind, converged, ours, theirs }) =>
-      /^(?:refresh|cleanup) of/.test(kind) &&
-      converged &&
-      ours.actions.size === 0 &&
-      [...theirs.actions.values()].every(isRestart),
+    covers: difference =>
+      /^(?:refresh|cleanup) of .*: missing stop$/.test(difference.kind) &&
+      difference.ours.actions.size === 0 &&
+      countsAlike(difference) &&
+      differingActions(difference).every(one => isRestartedDependent(difference, one)),
+  },
+  {
+    name: 'Pacemaker lets an unmanaged group pull an optional primary',
+    covers: difference =>
+      /^(?:unmanage|resource maintenance): missing (?:stop|demote)$/.test(difference.kind) &&
+      difference.ours.actions.size === 0 &&
+      countsAlike(difference) &&
+      [
+        ...difference.scenario.constraints,
+        ...difference.scenario.steps.flatMap(one => (one.do === 'command' ? one.words : [])),
+      ].some(xml => /^<rsc_colocation [^>]* rsc="g\d"[^>]* score="-?\d/.test(xml)),
   },
   {
     name: 'Pacemaker counts one injected failure twice',
-    covers: ({ kind, lines, ours, theirs }) =>
-      kind === '--fail: fail count' &&
-      lines.length === 1 &&
-      [...ours.failCounts].some(
-        ([key, count]) => key.includes('#asyncmon') && theirs.failCounts.get(key) === `${Number(count) + 1}`,
-      ),
+    covers: difference =>
+      difference.kind === '--fail: fail count' &&
+      onlyCounts(difference, (key, ours, theirs) => key.includes('#asyncmon') && ours > 0 && theirs === ours + 1),
+  },
+  {
+    name: 'Pacemaker clears an injected failure at once',
+    covers: difference =>
+      difference.kind === '--fail: fail count' &&
+      onlyCounts(difference, (_, __, theirs) => theirs === 0) &&
+      decided(difference, 'Clearing failure .* because action definition changed'),
+  },
+  {
+    name: 'Pacemaker does not count the first result of an ignored monitor',
+    covers: difference =>
+      onlyCounts(difference, (key, ours, theirs) => {
+        const [, resource, host] = /^(\w+)#monitor_\d+ on (\w+)$/.exec(key) ?? []
+        const ignores = new RegExp(`<op id="${resource}-[^>]* on-fail="ignore"`)
+        return (
+          ours === theirs + 1 &&
+          difference.ours.placement.get(`${resource} on ${host}`)?.includes('failed') === true &&
+          difference.scenario.resources.some(xml => ignores.test(xml))
+        )
+      }),
   },
   {
     name: 'Pacemaker reports an old failure again in maintenance',
@@ -66,21 +104,51 @@ export const accepted: readonly Accepted[] = [
       }),
   },
   {
-    name: 'Muster refuses to move a clone that is active on several nodes',
-    covers: ({ kind, ours }) =>
-      kind === 'move: exit code 1 instead of 0' && ours.exit?.output.includes('is active on several nodes') === true,
-  },
-  {
     name: 'Pacemaker demotes an instance whose start has failed',
     covers: difference =>
       differingActions(difference).length > 0 &&
       differingActions(difference).every(({ ours, theirs }) => theirs.replace(/(start=\d) demote=7/, '$1') === ours) &&
       difference.lines.every(line => /^actions of|^fail count of \w+#demote_0/.test(line)),
   },
+  {
+    name: 'Pacemaker takes a demoted instance for promoted after its stop has failed',
+    covers: difference =>
+      difference.kind.startsWith('failing stop:') &&
+      countsAlike(difference) &&
+      [...difference.theirs.actions].some(
+        ([key, all]) =>
+          all === 'demote stop=1' &&
+          difference.ours.actions.get(key) === all &&
+          difference.theirs.report?.roles.get(key) === 'Promoted failed' &&
+          difference.ours.report?.roles.get(key) === 'Unpromoted failed',
+      ),
+  },
+  {
+    name: 'Muster refuses to move a clone that is active on several nodes',
+    covers: difference => isRefused(difference, /^move: exit code 1 instead of 0/, 'is active on several nodes'),
+  },
+  {
+    name: 'Muster refuses to restart a blocked resource',
+    covers: difference =>
+      isRefused(difference, /^restart: exit code 1 instead of 0/, 'is blocked on') &&
+      [...(difference.theirs.report?.roles.values() ?? [])].some(role => role.endsWith('failed')),
+  },
+  {
+    name: 'Pacemaker reports success for a restart that stopped nothing',
+    covers: difference =>
+      isRefused(difference, /^restart: exit code 1 instead of 0/, 'abandoned before it had stopped') &&
+      difference.theirs.actions.size === 0,
+  },
+  {
+    name: 'Muster refuses changes without quorum',
+    covers: difference =>
+      isRefused(difference, /: exit code 106 instead of 0/, 'has no quorum') && difference.ours.off.length > 1,
+  },
 ]
 
 interface Actions {
   readonly resource: string
+  readonly host: string
   readonly ours: string
   readonly theirs: string
 }
@@ -88,33 +156,54 @@ interface Actions {
 function differingActions({ ours, theirs }: Difference): readonly Actions[] {
   return [...new Set([...ours.actions.keys(), ...theirs.actions.keys()])]
     .map(key => ({
-      resource: key.split(' ')[0] ?? '',
+      resource: resourceOf(key),
+      host: key.split(' ').at(-1) ?? '',
       ours: ours.actions.get(key) ?? '',
       theirs: theirs.actions.get(key) ?? '',
     }))
     .filter(one => one.ours !== one.theirs)
 }
 
-/** Whether nothing differs but the actions of instances in clones whose XML matches, and those in this way. */
-function onlyInClones(
-  difference: Difference,
-  clones: RegExp,
-  holds: (ours: string, theirs: string) => boolean,
-): boolean {
-  const matching = difference.scenario.resources.filter(xml => clones.test(xml))
-  return (
-    difference.converged &&
-    differingActions(difference).every(
-      ({ resource, ours, theirs }) => matching.some(xml => xml.includes(`id="${resource}"`)) && holds(ours, theirs),
-    )
-  )
+/** Whether one of Pacemaker's decisions begins with this regular expression. */
+function decided({ theirs }: Difference, pattern: string): boolean {
+  return theirs.decisions.some(text => new RegExp(`^${pattern}`).test(text))
 }
 
-function isRestart(actions: string): boolean {
-  return /^(?:demote )?stop start(?: promote)?$/.test(actions)
+/** Whether some instance shows the cause, and all other differing actions follow from it by an ordering. */
+function explains(difference: Difference, isCause: (actions: Actions) => boolean): boolean {
+  const all = differingActions(difference)
+  return all.some(isCause) && all.every(one => isCause(one) || isRestartedDependent(difference, one))
+}
+
+/** A resource loses its stickiness while it is stopped, so Pacemaker may start it on another node. */
+function isRestartedDependent(difference: Difference, { resource, ours }: Actions): boolean {
+  return ['', 'reload-agent'].includes(ours) && decided(difference, `Restart ${resource}\\b.* due to required`)
 }
 
 /** Whether `longer` is `shorter` with one restart added. */
-function isRestartOf(longer: string, shorter: string): boolean {
-  return longer.includes('stop start') && longer.replace(/ ?stop start/, '').trim() === shorter
+function addsRestart(longer: string, shorter: string): boolean {
+  return [/ ?stop start/, /demote stop start promote/].some(
+    restart => restart.test(longer) && longer.replace(restart, '').trim() === shorter,
+  )
+}
+
+function countsAlike({ lines }: Difference): boolean {
+  return !lines.some(line => /^(?:fail count|exit code|power) of/.test(line))
+}
+
+/** Whether nothing differs but fail counts, and those in this way. */
+function onlyCounts(
+  { lines, ours, theirs }: Difference,
+  holds: (key: string, ours: number, theirs: number) => boolean,
+): boolean {
+  return lines.every(line => {
+    const key = /^fail count of ([^:]+):/.exec(line)?.[1]
+    return (
+      key !== undefined && holds(key, Number(ours.failCounts.get(key) ?? 0), Number(theirs.failCounts.get(key) ?? 0))
+    )
+  })
+}
+
+function isRefused({ kind, ours }: Difference, kinds: RegExp, message: string): boolean {
+  return kinds.test(kind) && ours.actions.size === 0 && ours.exit?.output.includes(message) === true
 }

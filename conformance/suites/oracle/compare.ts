@@ -13,6 +13,8 @@ export interface Observation {
   readonly actions: ReadonlyMap<string, string>
   readonly failCounts: ReadonlyMap<string, string>
   readonly placement: ReadonlyMap<string, string>
+  /** What Pacemaker's scheduler has logged, as in `Move p1:0 ( op1 -> op2 )`. It is not compared, but shows the cause of a difference. */
+  readonly decisions: readonly string[]
 }
 
 export interface Mismatch {

@@ -2,8 +2,8 @@ import { childrenOf, type Element, readXml } from '../../../src/formats/cib/xml.
 import type { Difference } from './pair.ts'
 import { stepText } from './scenario.ts'
 
-/** The configuration in brief, the steps, and what differs after the last step. */
-export function describe({ scenario, lines }: Difference): string[] {
+/** The configuration in brief, the steps, what differs after the last step, and Pacemaker's decisions in that step. */
+export function describe({ scenario, lines, theirs }: Difference): string[] {
   const { resources, constraints, defaults, options, attributes, steps } = scenario
   const parts = [...resources, ...constraints].flatMap(xml => readXml(xml, 'scenario').root ?? [])
   return [
@@ -11,6 +11,7 @@ export function describe({ scenario, lines }: Difference): string[] {
     `defaults, properties and node attributes: ${JSON.stringify({ ...defaults, ...options, ...attributes })}`,
     ...steps.map((step, at) => `${at + 1}. ${stepText(step)}`),
     ...lines,
+    ...theirs.decisions.slice(0, 20).map(text => `Pacemaker decided: ${text}`),
   ]
 }
 

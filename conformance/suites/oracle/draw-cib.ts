@@ -104,13 +104,27 @@ export function preferences(random: Random, rsc: string, rank: number): string[]
 
 function dependencies(random: Random, dependent: Tree, primary: Tree): string[] {
   const needsAttribute = primary.writes?.startsWith('up-') && primary.cloned && random.chance(0.7)
+  const order = random.chance(0.7) ? [drawOrder(random, dependent, primary, 'order')] : []
+  const colocation =
+    random.chance(0.55) && mayColocate(dependent, primary) ? [drawColocation(random, dependent, primary, 'with')] : []
+  const mandatory = element('rsc_order', {
+    id: `order-${dependent.id}-${primary.id}`,
+    first: primary.id,
+    then: dependent.id,
+  })
   return [
-    ...(random.chance(0.7) ? [drawOrder(random, dependent, primary, 'order')] : []),
-    ...(random.chance(0.55) && mayColocate(dependent, primary)
-      ? [drawColocation(random, dependent, primary, 'with')]
-      : []),
+    ...(colocation.some(needsOrder) ? [mandatory] : order),
+    ...colocation,
     ...(needsAttribute ? [banUnless(dependent.id, primary.writes ?? '')] : []),
   ]
+}
+
+/**
+ * Whether a constraint is a mandatory colocation with a group. If a blocked member keeps the whole group down, Pacemaker 3 and Muster stop
+ * the dependent, and Pacemaker 2.1.5 does so only for an ordering.
+ */
+export function needsOrder(constraint: string): boolean {
+  return /with-rsc="g\d" score="INFINITY"/.test(constraint)
 }
 
 export function mayColocate(dependent: Tree, primary: Tree): boolean {

@@ -10,8 +10,8 @@ export interface Driver {
   readonly stack: Stack
   /** The file in /var/log in which the stack logs its activity. */
   readonly log: string
-  /** Receives every new line of that file, and returns whether it shows activity other than a repeated monitor. */
-  readonly reads: (host: Host, line: string) => boolean
+  /** Receives every new line of that file, and returns the decision of the scheduler that it reports, if any. */
+  readonly reads?: (host: Host, line: string) => string | undefined
   readonly tool: (host: Host, words: readonly string[]) => Promise<Exit>
   /** Whether the controller of this host has nothing to do. */
   readonly idle: (host: Host) => boolean | Promise<boolean>
@@ -21,7 +21,6 @@ export function musterDriver(checkout: string): Driver {
   return {
     stack: muster('muster', checkout, null),
     log: 'muster.log',
-    reads: (_, line) => !/monitor of \S+ failed|does not run any more/.test(line),
     tool: toolOverSocket,
     idle: isSettled,
   }
@@ -36,7 +35,7 @@ export function pacemakerDriver(): Driver {
     reads: (host, line) => {
       const state = /State transition \w+ -> (\w+)/.exec(line)?.[1]
       if (state !== undefined) states.set(host, state)
-      return true
+      return /notice: (?:Actions: |(?=Clearing failure))([^|]*)/.exec(line)?.[1]?.replace(/\s+/g, ' ').trim()
     },
     tool: (host, words) => host.run(...words),
     idle: host => ['S_IDLE', 'S_NOT_DC'].includes(states.get(host) ?? ''),

@@ -6,6 +6,7 @@ import {
   drawOrder,
   drawPrimitive,
   mayColocate,
+  needsOrder,
   preferences,
   shuffled,
   type Tree,
@@ -250,6 +251,7 @@ function addedConstraint({ random, trees }: Subject): Move {
   const [primary, dependent] = [trees[0], trees.at(-1)] as [Tree, Tree]
   const colocates = random.chance(0.6) && mayColocate(dependent, primary)
   const xml = (colocates ? drawColocation : drawOrder)(random, dependent, primary, 'added')
+  if (needsOrder(xml)) return { steps: [] }
   return {
     steps: [create('new constraint', 'constraints', xml)],
     undo: [remove('removed constraint', 'constraints', xml)],

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { accepted } from './accepted.ts'
+import { accepted, acceptedAs } from './accepted.ts'
 import { compare, type Observation } from './compare.ts'
 import { drawScenario } from './draw.ts'
 import type { Difference } from './pair.ts'
@@ -18,6 +18,7 @@ function observation(actions: Record<string, string> = {}, placement: Record<str
     actions: new Map(Object.entries(actions)),
     placement: new Map(Object.entries(placement)),
     failCounts: new Map(),
+    decisions: [],
   }
 }
 
@@ -44,17 +45,34 @@ test('a mismatch is named after the first aspect that differs', () => {
   expect(compare(observation(), started)).toMatchObject({ aspect: 'missing start', converged: false })
 })
 
-test('a needless restart, or one that a parameter lacks, is never accepted', () => {
-  const scenario = {
-    ...drawScenario(1),
-    resources: ['<clone id="c1"><nvpair name="promotable"/><primitive id="p1"/></clone>'],
-  }
-  const isAccepted = (step: string, ours: Observation, theirs: Observation): boolean =>
-    accepted.some(one => one.covers(difference(step, scenario, ours, theirs)))
-  for (const step of ['cleanup of all', 'manage', 'node loss'])
-    expect(isAccepted(step, restart, observation())).toBe(false)
-  expect(isAccepted('parameter', observation(), restart)).toBe(false)
-  expect(isAccepted('node loss', observation(), restart)).toBe(true)
+function isAccepted(step: string, ours: Observation, theirs: Observation): boolean {
+  return acceptedAs(difference(step, drawScenario(1), ours, theirs)) !== undefined
+}
+
+test('a restart that Muster lacks is accepted only with its cause in the log of Pacemaker', () => {
+  const because = (decision: string): Observation => ({ ...restart, decisions: [decision] })
+  expect(isAccepted('node loss', observation(), because('Move p1:0 ( op1 -> op3 )'))).toBe(true)
+  expect(isAccepted('node loss', observation(), because('Restart p1:0 ( op1 ) due to required p2 start'))).toBe(false)
+  for (const step of ['parameter', 'reloadable parameter', 'cleanup of all'])
+    expect(isAccepted(step, observation(), because('Restart p1 ( op1 ) due to resource definition change'))).toBe(false)
+})
+
+test('no rule accepts a stop, demotion or fencing by Muster alone, or a service that it leaves down', () => {
+  const up = observation({}, { 'p1 on op1': 'promoted' })
+  const restless = { ...up, report: undefined }
+  expect(isAccepted('crash', up, restless)).toBe(true)
+  for (const ours of [
+    { ...up, actions: restart.actions },
+    { ...up, actions: new Map([['p1 on op1', 'demote promote']]) },
+    { ...up, off: ['op2'] },
+    observation({}, { 'p1 on op1': 'started' }),
+    observation({}, { 'p1 on op1': 'promoted failed' }),
+    observation(),
+  ])
+    expect(isAccepted('crash', ours, restless)).toBe(false)
+  expect(isAccepted('crash', observation(), { ...observation({ 'p1 on op1': 'start stop' }), report: undefined })).toBe(
+    false,
+  )
 })
 
 test('shrinking leaves only the steps that the difference needs', async () => {

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { compare, type Mismatch } from './compare.ts'
 import { musterDriver, pacemakerDriver } from './driver.ts'
-import { loading, type Scenario } from './scenario.ts'
+import { loading, parameterChangedBy, type Scenario } from './scenario.ts'
 import { Side } from './side.ts'
 
 export interface Difference extends Mismatch {
@@ -39,6 +39,8 @@ export class Pair {
     const [ours, theirs] = await this.#fresh()
     const observe = (ms: number) => Promise.all([ours.observe(ms), theirs.observe(ms)])
     for (const [at, step] of [loading(scenario), ...scenario.steps].entries()) {
+      // Pacemaker would leave the demoted instance with the old value, and a restart by Muster alone is never accepted.
+      if (theirs.hasDemoted(parameterChangedBy(step) ?? '')) continue
       if (!proceed()) break
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)

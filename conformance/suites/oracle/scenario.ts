@@ -73,6 +73,11 @@ export function loading(parts: Partial<Scenario>): Step {
   return { kind: 'new CIB', do: 'command', words: ['cibadmin', '-R', '-o', 'configuration', '-X', configuration] }
 }
 
+/** The primitive whose parameter a step changes. */
+export function parameterChangedBy(step: Step): string | undefined {
+  return step.do === 'command' && step.kind.includes('parameter') ? step.words[2] : undefined
+}
+
 export function stepText(step: Step): string {
   switch (step.do) {
     case 'command':

@@ -28,7 +28,10 @@ export class Side {
   #exit: Exit | undefined
   /** Since the current step began. */
   #actions = new Map<string, string>()
+  #decisions = new Set<string>()
   #monitored = new Set<string>()
+  /** The instances whose latest action is a demotion. */
+  readonly #demoted = new Set<string>()
   #actionCount = 0
   #lineCount = 0
   /** When the last activity was noticed, in milliseconds since 1970. */
@@ -75,14 +78,16 @@ export class Side {
       await this.#tool(['crm_resource', '--cleanup', '-r', key.split(' ')[0] ?? ''])
     if (report && !isClean(report)) report = await this.#settle(2_000)
     const clean = isClean(report) && this.#powered().length === hostNames.length
+    this.#demoted.clear()
     this.#plays++
     return clean
   }
 
   async perform(step: Step): Promise<void> {
     this.#lab.log(`${this.#suffix()}: ${stepText(step)}`)
-    this.#readCalls()
+    this.#activity()
     this.#actions = new Map()
+    this.#decisions = new Set()
     this.#exit = undefined
     await this.#act(step)
   }
@@ -95,7 +100,12 @@ export class Side {
     const actions = new Map([...this.#actions].filter(([key]) => !off.some(name => key.endsWith(name))))
     const placement = this.#placement()
     const failCounts = readFailCounts((await this.#tool(['cibadmin', '-Q', '-o', 'status'])).output)
-    return { exit: this.#exit, report, off, actions, placement, failCounts }
+    return { exit: this.#exit, report, off, actions, placement, failCounts, decisions: [...this.#decisions] }
+  }
+
+  /** Whether the latest action of an instance of this primitive is a demotion. */
+  hasDemoted(resource: string): boolean {
+    return this.#powered().some(host => this.#demoted.has(`${resource} on ${host.name}`))
   }
 
   async #act(action: Action): Promise<void> {
@@ -184,7 +194,11 @@ export class Side {
   #activity(): string {
     this.#readCalls()
     for (const [host, newLines] of this.#logs)
-      this.#lineCount += newLines().filter(line => this.#driver.reads(host, line)).length
+      for (const line of newLines()) {
+        const decision = this.#driver.reads?.(host, line)
+        if (decision !== undefined) this.#decisions.add(this.#untagged(decision))
+        this.#lineCount++
+      }
     return [this.#actionCount, this.#lineCount, this.#powered().length].join()
   }
 
@@ -196,6 +210,8 @@ export class Side {
       if (action === 'monitor') this.#monitored.add(key)
       else {
         this.#actionCount++
+        if (action === 'demote') this.#demoted.add(key)
+        else this.#demoted.delete(key)
         this.#actions.set(key, `${this.#actions.get(key) ?? ''} ${action}${code === '0' ? '' : `=${code}`}`.trim())
       }
     }

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { accepted } from './accepted.ts'
+import { acceptedAs } from './accepted.ts'
 import { describe } from './describe.ts'
 import { drawScenario } from './draw.ts'
 import { type Difference, Pair } from './pair.ts'
@@ -107,10 +107,10 @@ async function work(pair: Pair, settings: Settings, tally: Tally): Promise<void>
 async function record(found: Difference, pair: Pair, settings: Settings, tally: Tally): Promise<void> {
   const { seed } = found.scenario
   const firstAt = tally.steps
-  const reason = accepted.find(one => one.covers(found))
-  const kind = reason?.name ?? found.kind
+  const reason = acceptedAs(found)
+  const kind = reason ?? found.kind
   const replay = async (scenario: Scenario, proceed = () => true): Promise<Difference | undefined> =>
-    (await pair.play(scenario, { quietMs: replayQuietMs, proceed })).find(one => one.kind === kind)
+    (await pair.play(scenario, { quietMs: replayQuietMs, proceed })).find(one => one.kind === kind && !acceptedAs(one))
   let difference = found
   if (!reason && !tally.findings.has(kind)) {
     for (let round = 0; round < settings.replays; round++)

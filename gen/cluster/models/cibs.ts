@@ -9,6 +9,7 @@ import type {
   Cib,
   Constraint,
   Failures,
+  Location,
   NodeEntry,
   Operation,
   Order,
@@ -58,6 +59,9 @@ const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
 const Ordered$ = maker<Constraint>('kind', '_1')
+const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
+const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
+const Places$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
@@ -348,4 +352,50 @@ export function promotionTicketed(given2: Cluster): Cluster {
     }),
   })
   return cluster2
+}
+
+/** Lowers `clone-max` of the promotable clone to 1. (spec/cluster/models/cibs.mu:160) */
+export function withOneInstance(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      resources: replaceAt(
+        given3.cib.resources,
+        0,
+        alter(itemAt(given3.cib.resources, 0, '161:3'), {
+          meta: concat(
+            set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]])),
+            itemAt(given3.cib.resources, 0, '162:93').meta,
+          ),
+        }),
+        '161:3',
+      ),
+    }),
+  })
+  return given3
+}
+
+/** The first resource prefers the node `b`. (spec/cluster/models/cibs.mu:166) */
+export function preferringB(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  const rule = Attribute$({
+    kind: 'Attribute',
+    name: '#uname',
+    test: 'Equal',
+    than: value('b', null, null),
+    as: 'Text',
+  })
+  const location = Location$({
+    name: 'b',
+    resource: 0,
+    role: 0,
+    rule,
+    score: 100,
+    attribute: null,
+    discovery: 'always',
+  })
+  given3 = alter(given3, {
+    cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+  })
+  return given3
 }

@@ -29,9 +29,9 @@ import {
   PlannedShape,
 } from '../../cluster/messages.ts'
 import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
-import { type Own, withOutdatedParameters } from '../../cluster/outcomes.ts'
+import { type Own, awaitsComparison, withOutdatedParameters } from '../../cluster/outcomes.ts'
 import type { Step } from '../../cluster/steps.ts'
-import type { History } from '../../policy/cib.ts'
+import type { History, Outcome } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
 import { asRecorded, cleanUpResources } from '../../survival/faults.ts'
 import type { Device, Fencer } from '../../survival/fencer.ts'
@@ -67,7 +67,12 @@ export function needingRestart(own: Own): Own {
   return alter(changed, {
     histories: new List<History>(
       changed.histories.items.map(
-        h => h.changedSinceStart === null ? h : alter(h, { changedSinceStart: 'Restarting' })
+        h => alter(h, {
+          changedSinceStart: h.changedSinceStart === null ? null : 'Restarting',
+          outcomes: new List<Outcome>(
+            h.outcomes.items.map(o => awaitsComparison(o) ? alter(o, { parameters: 'Restarting' }) : o),
+          ),
+        })
       ),
     ),
   })
@@ -75,7 +80,7 @@ export function needingRestart(own: Own): Own {
 
 /**
  * The state in which a request on the first node leaves the cluster, before the cluster reacts.
- * (spec/cluster/models/dry-run.mu:27)
+ * (spec/cluster/models/dry-run.mu:30)
  */
 export function afterRequest(state2: Situation, wish: Wish): Situation {
   let state3: Situation = state2
@@ -87,8 +92,8 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
         nodes: replaceAt(
           state3.cib.nodes,
           0,
-          withNodeFlag(itemAt(state3.cib.nodes, 0, '30:51'), 'standby', true),
-          '30:16',
+          withNodeFlag(itemAt(state3.cib.nodes, 0, '33:51'), 'standby', true),
+          '33:16',
         ),
       }),
     })
@@ -100,14 +105,14 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
   return state3
 }
 
-/** spec/cluster/models/dry-run.mu:37 */
+/** spec/cluster/models/dry-run.mu:40 */
 export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
   let actions: SortedSet<RoleChange> = emptySet<RoleChange>()
   const limit = maxTransitions(cluster.cib)
   for (let turn = 0; size(planOf(state2.cib).steps) !== 0; turn++) {
-    round(turn, limit, '41:3')
+    round(turn, limit, '44:3')
     const result = executePlan(
       state2,
       planOf(state2.cib),
@@ -122,7 +127,7 @@ export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
             actions = union(
               actions,
               setOf<RoleChange>(
-                [RoleChange$({ node: valueAt(nodes, h2, '46:49'), resource: job.name, task: job.task })],
+                [RoleChange$({ node: valueAt(nodes, h2, '49:49'), resource: job.name, task: job.task })],
               ),
             )
             break matched
@@ -177,7 +182,7 @@ function react(name: string): Reaction<ForecasterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/dry-run.mu:59 */
+/** spec/cluster/models/dry-run.mu:62 */
 function onPreview(x: ForecasterWork, { wish }: Preview): void {
   const { state } = x
   if (!x.asked(0, state.previewed === null && !state.unanswered)) return x.refuse(0) // one command at a time
@@ -185,7 +190,7 @@ function onPreview(x: ForecasterWork, { wish }: Preview): void {
   x.emit(Clock$({ kind: 'Clock', now: 0 }))
 }
 
-/** spec/cluster/models/dry-run.mu:64 */
+/** spec/cluster/models/dry-run.mu:67 */
 function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   const { state } = x
   if (!x.asked(2, state.previewed !== null)) return x.refuse(2) // no dry run waits for an idle cluster
@@ -199,7 +204,7 @@ function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   } else {}
 }
 
-/** spec/cluster/models/dry-run.mu:71 */
+/** spec/cluster/models/dry-run.mu:74 */
 function onAnswer(x: ForecasterWork): void {
   const { state } = x
   state.unanswered = x.wrote(6, false)
@@ -212,13 +217,13 @@ const settings: Settings<ForecasterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 60, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
-  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
-  /* 2 */ { kind: 'when', file, line: 65, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 3 */ { kind: 'when', file, line: 65, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 4 */ { kind: 'assign', file, line: 66, column: 5, text: 'previewed := None', field: 'previewed' },
-  /* 5 */ { kind: 'assign', file, line: 67, column: 5, text: 'unanswered := true', field: 'unanswered' },
-  /* 6 */ { kind: 'assign', file, line: 71, column: 24, text: 'unanswered := false', field: 'unanswered' },
+  /* 0 */ { kind: 'when', file, line: 63, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
+  /* 1 */ { kind: 'assign', file, line: 64, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
+  /* 2 */ { kind: 'when', file, line: 68, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 3 */ { kind: 'when', file, line: 68, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 4 */ { kind: 'assign', file, line: 69, column: 5, text: 'previewed := None', field: 'previewed' },
+  /* 5 */ { kind: 'assign', file, line: 70, column: 5, text: 'unanswered := true', field: 'unanswered' },
+  /* 6 */ { kind: 'assign', file, line: 74, column: 24, text: 'unanswered := false', field: 'unanswered' },
 ]
 
 const rules: Rules<ForecasterConfig, ForecasterState> = {
@@ -233,7 +238,7 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
 
 /**
  * A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
- * (spec/cluster/models/dry-run.mu:54)
+ * (spec/cluster/models/dry-run.mu:57)
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   hears: Preview | Planned | Answer,
@@ -243,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '7cc6b4d3f3994596d3f4b6c01608a5880298779c72c165b8efcb576bd321587f',
+  hash: '0bb87ba8808abbe74bc14d8988a230f52c40340d1d08c0ee22b8be61fbaf33ca',
   config: settings.fields,
   phases: [],
   state: rules.state,

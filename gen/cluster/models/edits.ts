@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'ce6a90b615e92abeaa640aeaf77928f4482bb3e4b79e1afa2c80b77df1939cb3',
+  hash: '88aa014f099cd87051e12a3bee04fcb14f448e78ec727bfea5f0f26d5db4946a',
   config: settings.fields,
   phases: [],
   state: rules.state,

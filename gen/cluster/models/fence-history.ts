@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '8973109361fd4ecbd73a1d8a2328ef54be6bd5f9bcb0c44943bfa3e18e36bb1d',
+  hash: 'ffcab794ffee48a8526e56a25d292fe7f5411952819641ce5ff922fc248f3fd0',
   config: settings.fields,
   phases: [],
   state: rules.state,

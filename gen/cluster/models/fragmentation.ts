@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '1aaddb00fb6955cad51b15fcc899e532fc117b2f301de9567e3db291d5f0a638',
+  hash: '32c3a9289b4718a63ee339003960b2e2cdd02705a2b931d1f1a03e73943d24b9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '398e5769c3525ec285c0c767bd9e5efbb74d0f74c842383c07d96d6c4aa4a3e3',
+  hash: 'fe974c5f409ad70c6a813a465340a81ccd2c7bac94187cfdd641fdd29b825d93',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ddcdf1684fb7dd043bf53ed8706ec7e04b9b988b0d1a76bb2c23b2d98773d003',
+  hash: '635df9833c30a8862b7d87954d1a42c833e00701f93d1e33877305a481bc55f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'e471c8e587c7eb2a253fcb1602eca8c4c8e02b8d495f5a4221817cd2bac400ee',
+  hash: 'af773a8fb5a253957abeb1727152564e6fcae1f6b31fb4f7d71bd3e960397c84',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'fcdb783aaa9a55fe1f61e7246befe612229eae9603d8447d49df1e77f75b8eb7',
+  hash: 'f1bcd7f4e1e5f37151dacf7a98539f88c349d0982f9b486413091a5761acad92',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -126,7 +126,7 @@ export type Wish =
 /** spec/cluster/models/world.mu:48 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:256) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:263) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -227,7 +227,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:251) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:258) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -330,7 +330,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '7d1c5bd1c79e6d603dc86ca3d8de21eb33aea4abf737d73c9e7d31695a94b9a0',
+  hash: 'df747b5893a2f674826d13e163c22b2f15e026781b2f4ecbf396ea86ae08230c',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -356,6 +356,8 @@ export interface TrialsConfig {
   readonly misconfigured: boolean
   /** The agent can reload its parameters. */
   readonly reloads: boolean
+  /** A monitor exits by itself before the stop that interrupts it. */
+  readonly prompt: boolean
   /** The nodes on which `web` is promoted before the cluster starts. */
   readonly primaries: SortedSet<NodeId>
 }
@@ -377,6 +379,8 @@ export interface TrialsState {
   readonly died: boolean
   /** The number of monitors that must succeed after a recovery, before the cluster has had time to learn of it. */
   readonly unconfirmed: number
+  /** An interrupted monitor has found that the resource had died. */
+  readonly foundLate: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -401,6 +405,7 @@ function freshOfTrials(): TrialsState {
     planned: '',
     died: false,
     unconfirmed: 0,
+    foundLate: false,
     armed: emptySet(),
   }
 }
@@ -420,6 +425,7 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
     planned: state.planned,
     died: state.died,
     unconfirmed: state.unconfirmed,
+    foundLate: state.foundLate,
     armed: state.armed,
   }
 }
@@ -443,7 +449,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:122 */
+/** spec/cluster/models/world.mu:126 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(12, boots !== state.boot)) return x.refuse(12) // only the daemon has restarted
@@ -458,7 +464,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/cluster/models/world.mu:134 */
+/** spec/cluster/models/world.mu:138 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(20, state.active)) {
@@ -466,15 +472,15 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:137 */
+/** spec/cluster/models/world.mu:141 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(21, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:138 */
+/** spec/cluster/models/world.mu:142 */
 function onRun(x: TrialsWork, { job }: Run): void {
-  const { state } = x
+  const { config, state } = x
   if (x.asked(22, job.name === 'address')) {
     runAddress(x, job)
     return
@@ -487,43 +493,46 @@ function onRun(x: TrialsWork, { job }: Run): void {
   if (other === null) {
     x.ignore('it is idle')
   } else {
-    if (x.asked(25, other.interval > 0 && job.task === 'stop')) {
+    if (x.asked(25, other.interval > 0 && job.task === 'stop' && config.prompt)) {
+      state.foundLate = x.wrote(26, state.died)
+      finish(x)
+    } else if (x.asked(27, other.interval > 0 && job.task === 'stop')) {
       x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0, reason: '' }) }))
     } else {
       x.emit(Twice$({ kind: 'Twice' }))
     }
   }
-  state.doing = x.wrote(26, job)
-  if (x.asked(27, among<string>(job.task, 'start', 'reload-agent'))) {
-    state.definition = x.wrote(28, state.planned)
+  state.doing = x.wrote(28, job)
+  if (x.asked(29, among<string>(job.task, 'start', 'reload-agent'))) {
+    state.definition = x.wrote(30, state.planned)
   }
-  if (x.asked(29, job.task !== 'monitor')) {
-    state.died = x.wrote(30, false)
-    state.unconfirmed = x.wrote(31, 0)
+  if (x.asked(31, job.task !== 'monitor')) {
+    state.died = x.wrote(32, false)
+    state.unconfirmed = x.wrote(33, 0)
   }
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:181 */
+/** spec/cluster/models/world.mu:188 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
-  state.configured = x.wrote(32, labelIn(cluster))
+  state.configured = x.wrote(34, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:182 */
+/** spec/cluster/models/world.mu:189 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
-  state.configured = x.wrote(33, labelIn(cluster))
+  state.configured = x.wrote(35, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:184) */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:191) */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
-  state.configured = x.wrote(34, size(defined) === 0 ? '' : 'a')
-  state.planned = x.wrote(35, state.configured)
+  state.configured = x.wrote(36, size(defined) === 0 ? '' : 'a')
+  state.planned = x.wrote(37, state.configured)
 }
 
-/** spec/cluster/models/world.mu:190 */
+/** spec/cluster/models/world.mu:197 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -533,46 +542,46 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:196 */
+/** spec/cluster/models/world.mu:203 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:197 */
+/** spec/cluster/models/world.mu:204 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(36, state.doing !== null)) return x.refuse(36) // it does nothing
-  state.fails = x.wrote(37, true)
+  if (!x.asked(38, state.doing !== null)) return x.refuse(38) // it does nothing
+  state.fails = x.wrote(39, true)
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:233 */
+/** spec/cluster/models/world.mu:240 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(38, true)
-}
-
-/** spec/cluster/models/world.mu:234 */
-function onDie(x: TrialsWork): void {
-  const { state } = x
-  if (!x.asked(39, state.active)) return x.refuse(39) // it does not run
-  act(x, 'stop')
-  state.died = x.wrote(40, true)
-  state.unconfirmed = x.wrote(41, 0)
-  reportCondition(x, false)
+  state.fails = x.wrote(40, true)
 }
 
 /** spec/cluster/models/world.mu:241 */
+function onDie(x: TrialsWork): void {
+  const { state } = x
+  if (!x.asked(41, state.active)) return x.refuse(41) // it does not run
+  act(x, 'stop')
+  state.died = x.wrote(42, true)
+  state.unconfirmed = x.wrote(43, 0)
+  reportCondition(x, false)
+}
+
+/** spec/cluster/models/world.mu:248 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
-  if (!x.asked(42, state.died)) return x.refuse(42) // it has not died, or the cluster has recovered it
-  state.died = x.wrote(43, false)
-  state.active = x.wrote(44, true)
-  state.unconfirmed = x.wrote(45, 2)
+  if (!x.asked(44, state.died)) return x.refuse(44) // it has not died, or the cluster has recovered it
+  state.died = x.wrote(45, false)
+  state.active = x.wrote(46, true)
+  state.unconfirmed = x.wrote(47, 2)
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:163 */
+/** spec/cluster/models/world.mu:170 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
@@ -592,7 +601,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:175) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:182) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -606,7 +615,7 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:202 */
+/** spec/cluster/models/world.mu:209 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -622,7 +631,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(7, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '214:22'))
+      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '221:22'))
       if (x.asked(9, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -633,7 +642,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:221 */
+/** spec/cluster/models/world.mu:228 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -652,7 +661,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:189) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:196) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -663,6 +672,7 @@ const settingsOfTrials: Settings<TrialsConfig> = {
     { name: 'broken', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
     { name: 'misconfigured', shape: { kind: 'bool' }, optional: true },
     { name: 'reloads', shape: { kind: 'bool' }, optional: true },
+    { name: 'prompt', shape: { kind: 'bool' }, optional: true },
     { name: 'primaries', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
@@ -670,58 +680,61 @@ const settingsOfTrials: Settings<TrialsConfig> = {
     broken: () => emptySet<string>(),
     misconfigured: () => false,
     reloads: () => false,
+    prompt: () => false,
     primaries: () => emptySet<NodeId>(),
   },
   requires: [],
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 164, column: 8, text: 'job.task in { "start", "stop" }' },
-  /* 1 */ { kind: 'assign', file, line: 165, column: 7, text: 'address := job.task == "start"', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 176, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 203, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 204, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'if', file, line: 207, column: 8, text: 'failing' },
-  /* 6 */ { kind: 'assign', file, line: 208, column: 7, text: 'fails := false', field: 'fails' },
-  /* 7 */ { kind: 'if', file, line: 213, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 8 */ { kind: 'assign', file, line: 214, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 9 */ { kind: 'if', file, line: 215, column: 10, text: 'unconfirmed == 0' },
-  /* 10 */ { kind: 'assign', file, line: 229, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 230, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 12 */ { kind: 'when', file, line: 123, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 13 */ { kind: 'assign', file, line: 124, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 14 */ { kind: 'assign', file, line: 125, column: 5, text: 'active := false', field: 'active' },
-  /* 15 */ { kind: 'assign', file, line: 126, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 16 */ { kind: 'assign', file, line: 127, column: 5, text: 'address := false', field: 'address' },
-  /* 17 */ { kind: 'assign', file, line: 128, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 18 */ { kind: 'assign', file, line: 129, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 19 */ { kind: 'when', file, line: 130, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 20 */ { kind: 'if', file, line: 135, column: 8, text: 'active' },
-  /* 21 */ { kind: 'assign', file, line: 137, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 22 */ { kind: 'if', file, line: 139, column: 8, text: 'job.name == "address"' },
-  /* 23 */ { kind: 'if', file, line: 143, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 24 */ { kind: 'when', file, line: 146, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 25 */ { kind: 'if', file, line: 149, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 26 */ { kind: 'assign', file, line: 155, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 27 */ { kind: 'if', file, line: 156, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 28 */ { kind: 'assign', file, line: 156, column: 50, text: 'definition := planned', field: 'definition' },
-  /* 29 */ { kind: 'if', file, line: 157, column: 8, text: 'job.task != "monitor"' },
-  /* 30 */ { kind: 'assign', file, line: 158, column: 7, text: 'died := false', field: 'died' },
-  /* 31 */ { kind: 'assign', file, line: 159, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 32 */ { kind: 'assign', file, line: 181, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 33 */ { kind: 'assign', file, line: 182, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 34 */ { kind: 'assign', file, line: 185, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 35 */ { kind: 'assign', file, line: 186, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 36 */ { kind: 'when', file, line: 198, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 37 */ { kind: 'assign', file, line: 199, column: 5, text: 'fails := true', field: 'fails' },
-  /* 38 */ { kind: 'assign', file, line: 233, column: 13, text: 'fails := true', field: 'fails' },
-  /* 39 */ { kind: 'when', file, line: 235, column: 10, text: 'active', reason: 'it does not run' },
-  /* 40 */ { kind: 'assign', file, line: 237, column: 5, text: 'died := true', field: 'died' },
-  /* 41 */ { kind: 'assign', file, line: 238, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 42 */ { kind: 'when', file, line: 242, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 43 */ { kind: 'assign', file, line: 243, column: 5, text: 'died := false', field: 'died' },
-  /* 44 */ { kind: 'assign', file, line: 244, column: 5, text: 'active := true', field: 'active' },
-  /* 45 */ { kind: 'assign', file, line: 245, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 171, column: 8, text: 'job.task in { "start", "stop" }' },
+  /* 1 */ { kind: 'assign', file, line: 172, column: 7, text: 'address := job.task == "start"', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 183, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 210, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'if', file, line: 214, column: 8, text: 'failing' },
+  /* 6 */ { kind: 'assign', file, line: 215, column: 7, text: 'fails := false', field: 'fails' },
+  /* 7 */ { kind: 'if', file, line: 220, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 8 */ { kind: 'assign', file, line: 221, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 9 */ { kind: 'if', file, line: 222, column: 10, text: 'unconfirmed == 0' },
+  /* 10 */ { kind: 'assign', file, line: 236, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 237, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 12 */ { kind: 'when', file, line: 127, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 13 */ { kind: 'assign', file, line: 128, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 14 */ { kind: 'assign', file, line: 129, column: 5, text: 'active := false', field: 'active' },
+  /* 15 */ { kind: 'assign', file, line: 130, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 16 */ { kind: 'assign', file, line: 131, column: 5, text: 'address := false', field: 'address' },
+  /* 17 */ { kind: 'assign', file, line: 132, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 18 */ { kind: 'assign', file, line: 133, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 19 */ { kind: 'when', file, line: 134, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 20 */ { kind: 'if', file, line: 139, column: 8, text: 'active' },
+  /* 21 */ { kind: 'assign', file, line: 141, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 22 */ { kind: 'if', file, line: 143, column: 8, text: 'job.name == "address"' },
+  /* 23 */ { kind: 'if', file, line: 147, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 24 */ { kind: 'when', file, line: 150, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 25 */ { kind: 'if', file, line: 153, column: 25, text: 'other.interval > 0 and job.task == "stop" and config.prompt' },
+  /* 26 */ { kind: 'assign', file, line: 154, column: 9, text: 'foundLate := died', field: 'foundLate' },
+  /* 27 */ { kind: 'if', file, line: 156, column: 17, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 28 */ { kind: 'assign', file, line: 162, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 29 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 30 */ { kind: 'assign', file, line: 163, column: 50, text: 'definition := planned', field: 'definition' },
+  /* 31 */ { kind: 'if', file, line: 164, column: 8, text: 'job.task != "monitor"' },
+  /* 32 */ { kind: 'assign', file, line: 165, column: 7, text: 'died := false', field: 'died' },
+  /* 33 */ { kind: 'assign', file, line: 166, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 34 */ { kind: 'assign', file, line: 188, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 35 */ { kind: 'assign', file, line: 189, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 36 */ { kind: 'assign', file, line: 192, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 37 */ { kind: 'assign', file, line: 193, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 38 */ { kind: 'when', file, line: 205, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 39 */ { kind: 'assign', file, line: 206, column: 5, text: 'fails := true', field: 'fails' },
+  /* 40 */ { kind: 'assign', file, line: 240, column: 13, text: 'fails := true', field: 'fails' },
+  /* 41 */ { kind: 'when', file, line: 242, column: 10, text: 'active', reason: 'it does not run' },
+  /* 42 */ { kind: 'assign', file, line: 244, column: 5, text: 'died := true', field: 'died' },
+  /* 43 */ { kind: 'assign', file, line: 245, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 44 */ { kind: 'when', file, line: 249, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 45 */ { kind: 'assign', file, line: 250, column: 5, text: 'died := false', field: 'died' },
+  /* 46 */ { kind: 'assign', file, line: 251, column: 5, text: 'active := true', field: 'active' },
+  /* 47 */ { kind: 'assign', file, line: 252, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -738,6 +751,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
     { name: 'planned', shape: { kind: 'text' }, durable: false },
     { name: 'died', shape: { kind: 'bool' }, durable: false },
     { name: 'unconfirmed', shape: { kind: 'int' }, durable: false },
+    { name: 'foundLate', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfTrials,
   react: reactOfTrials,
@@ -756,7 +770,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '658aaa84d5686ab63be27558930f6bf31535bfe272f31a46cfde8c3ae2ff20f4',
+  hash: 'aac2d7294c4bcdd47d6282667a7ec63ed102d0c6a009d5add021fbba1b6166b6',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -833,7 +847,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:269 */
+/** spec/cluster/models/world.mu:276 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -911,18 +925,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:297 */
+/** spec/cluster/models/world.mu:304 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '298:66'), '298:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '305:66'), '305:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:294 */
+/** spec/cluster/models/world.mu:301 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -932,9 +946,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:293) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:300) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '293:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '300:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -948,9 +962,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 270, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 298, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 298, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 277, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 305, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 305, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -965,13 +979,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:259)
+ * (spec/cluster/models/world.mu:266)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '4e86cc66acfedb1a7b4de1c647a4723e35b4ec01ecfa245a74f8a06b9fe18991',
+  hash: '7e273d04a5142080aba2d740c6990e664f97ff6d017a950a7e9d235b26249968',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1025,7 +1039,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:309 */
+/** spec/cluster/models/world.mu:316 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1034,13 +1048,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:312 */
+/** spec/cluster/models/world.mu:319 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:313 */
+/** spec/cluster/models/world.mu:320 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1052,9 +1066,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 310, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 312, column: 49, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 313, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 317, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 319, column: 49, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 320, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1066,12 +1080,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:305 */
+/** spec/cluster/models/world.mu:312 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '35eec49f0c81e5456a5fd4a13473f2c62d2f54c5ae3799f94fe3d444a8bea302',
+  hash: '1d042d34d89fe168819467aa0ab3f8e97309f6f4612cf24c32b41e79a8ede503',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'acb05f9e13580f40b5c33763584dca8041870e239a8c36150d110c5301a40bb4',
+  hash: '8ad4682467aaeba1ebb35c8a6876bbf8be9a7bdc1fd0db33c694da680a761399',
   config: settings.fields,
   phases: [],
   state: rules.state,

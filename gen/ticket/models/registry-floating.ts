@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '469dcd2cfd4b25f45984889f53199f986b76e483a3597e6769298460a3768836',
+  hash: 'a778549cf444f330f21ab9dd41db4c16e7eb378f43b8a44cc8502d2dddeedd53',
   config: settings.fields,
   phases: [],
   state: rules.state,

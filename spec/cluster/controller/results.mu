@@ -3,7 +3,9 @@
 /// A node multicasts the results of its own operations. Every member records a delivered result in its replica, finishes the matching
 /// step, and aborts the transition if the result was not expected.
 
-use cluster/outcomes: Job, AgentResult, historyOf, mustRecord, isProbe, withUnfencedMark, failed
+use cluster/outcomes: Job, AgentResult, historyOf, isNewFailure, mustRecord, sameResource, isProbe, withUnfencedMark,
+  failed
+use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
 use cluster/migration: arrivals, concerns, isReprobe
 use cluster/peers: asFenced
@@ -86,10 +88,19 @@ part of Controller {
 
   /// Records a local result and multicasts it. The replica changes only when the message is delivered.
   on Finished(job, ending) {
-    when job.interval == 0 or mustRecord(own, job, ending) else "the result of the recurring operation is unchanged"
+    when job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)
+      else "the result of the recurring operation is unchanged"
     own := afterResult(own, job, ending)
     emit Announce(msg: OperationResult(job, ending: ending))
   }
+
+  /// Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
+  fn awaitsStop(job: Job): bool =
+    exists _, s in steps:
+      match s.command {
+        RunOperation(h, other) => Some(h) == place() and sameResource(other, job) and interruptsMonitors(other.task)
+        _ => false
+      }
 
   /// Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
   on FencingOver(node, action, done) {

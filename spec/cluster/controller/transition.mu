@@ -17,8 +17,8 @@ use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, unabortable,
-  withoutDoubtfulStarts
+use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, stopsSurplusInstance,
+  unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman
 use cluster/nodelist: RosterChanged
@@ -187,6 +187,7 @@ part of Controller {
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
     if handsOver(transition.work, steps) { partial := true }
+    if stopsSurplusInstance(transition) { partial := true }
     match place() {
       None => {
         barred := { r.name for r in cib.resources }

@@ -1,6 +1,6 @@
 /// Small CIBs for the controller's models.
 
-use policy/cib: Cib, NodeEntry, Operation, Order, Promotion, ResourceEntry, Ticket
+use policy/cib: Cib, Location, NodeEntry, Operation, Order, Promotion, ResourceEntry, Ticket
 use policy/values: NameValueSet, Rule, Value
 use cluster/messages: Cluster
 
@@ -154,4 +154,17 @@ fn promotionTicketed(given: Cluster): Cluster {
   var cluster = promotable(given, false)
   cluster.cib.constraints := [RscTicket(Ticket(ticket: "shop", resource: 0, role: 4, loss: "fence"))]
   return cluster
+}
+
+/// Lowers `clone-max` of the promotable clone to 1.
+fn withOneInstance(inout given: Cluster) {
+  given.cib.resources[0].meta :=
+    set({ "clone-max": value("1", None, None) with { score: Some(1), number: Some(1) } }) + given.cib.resources[0].meta
+}
+
+/// The first resource prefers the node `b`.
+fn preferringB(inout given: Cluster) {
+  let rule: Rule = Attribute(name: "#uname", test: Equal, than: value("b", None, None), as: Text)
+  let location = Location(name: "b", resource: 0, role: 0, rule: rule, score: 100, attribute: None, discovery: "always")
+  given.cib.constraints := append(given.cib.constraints, RscLocation(location))
 }

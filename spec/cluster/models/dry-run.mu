@@ -6,7 +6,7 @@ use survival/reaction: executePlan, historyAt, maxTransitions, planOf, storeHist
 use survival/situation: ClusterState, withNodeFlag
 use cluster/disruptions: Predicted, RoleChange, changesRole
 use cluster/messages: Clock, Cluster, Planned, RequestAnswered
-use cluster/outcomes: NodeHistory, withOutdatedParameters
+use cluster/outcomes: NodeHistory, awaitsComparison, withOutdatedParameters
 use cluster/models/world: Command, OperatorRequest
 
 /// Makes a dry run of a request, and then the request itself.
@@ -17,7 +17,10 @@ fn needingRestart(own: NodeHistory): NodeHistory {
   let changed = withOutdatedParameters(own, { "web" })
   return changed with {
     histories: [
-      if h.changedSinceStart == None then h else h with { changedSinceStart: Some(Restarting) }
+      h with {
+        changedSinceStart: if h.changedSinceStart == None then None else Some(Restarting),
+        entries: [if awaitsComparison(o) then o with { parameters: Restarting } else o for o in h.entries]
+      }
       for h in changed.histories
     ]
   }

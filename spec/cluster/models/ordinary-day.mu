@@ -7,11 +7,12 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: Cluster
+use cluster/messages: Announce, CancelRecurring, Cluster
+use cluster/outcomes: failed
 use cluster/properties: ActiveOnce
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
-use cluster/models/cibs: monitored, promotable, sized, withAddress
+use cluster/models/cibs: monitored, preferringB, promotable, sized, withAddress, withOneInstance
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/dry-run: Forecaster, Preview
 use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Recover, Trials
@@ -58,6 +59,70 @@ model ChangedBack of ClusterGuarantees {
   }
   sometimes restored: 1.idle and 1.acknowledged == { RedefineInMaintenance, Restore }
   expect holds, distinct 3_664
+}
+
+/// Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
+monitor FailureFound {
+  state {
+    ever: bool = false
+    cancelled: bool = false
+  }
+  on CancelRecurring at node { cancelled := true }
+  on Announce(msg) at node {
+    if msg is OperationResult(job, ending) and job.interval > 0 and failed(job, ending) {
+      ever := true
+    }
+  }
+}
+
+/// A resource dies and is recovered. A change of its parameters that is taken back in maintenance mode leaves the fail count.
+model FailureChangedBack of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: monitored(sized(1)) },
+    Console { base: monitored(sized(1)) }
+  }
+  world {
+    operator Command(wish in { RedefineInMaintenance, Restore }) at members <= 2
+    operator Die at members <= 1
+  }
+  monitors ActiveOnce, NoNeedlessDisruption, FailureFound
+  always keepsFailure: FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
+  sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
+  expect holds, distinct 2_953
+}
+
+/// A stop interrupts the monitor that is about to report a failure.
+model FailsBeforeStop of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: monitored(sized(1)) },
+    Trials { prompt: true },
+    Console { base: monitored(sized(1)) }
+  }
+  world {
+    operator Command(wish in { Standby }) at members <= 1
+    operator Die at members <= 1
+  }
+  always countsFailure: 1.idle and 1.foundLate implies 1.own.failures != []
+  sometimes interrupted: 1.foundLate
+  expect holds, distinct 100
+}
+
+/// `clone-max` is lowered to 1, and the remaining instance moves to the node of the promoted one.
+model FewerInstances of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: preferringB(database(2)) },
+    Trials { instances: 2 },
+    Console { base: withOneInstance(preferringB(database(2))) }
+  }
+  world {
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  always hasPrimary: (forall n in members: n.idle) and not 1.active implies 2.Trials.promoted
+  sometimes shrinks: 1.idle and not 1.active
+  expect holds, distinct 73
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.

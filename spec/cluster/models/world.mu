@@ -93,6 +93,8 @@ machine Trials {
     misconfigured: bool = false
     /// The agent can reload its parameters.
     reloads: bool = false
+    /// A monitor exits by itself before the stop that interrupts it.
+    prompt: bool = false
     /// The nodes on which `web` is promoted before the cluster starts.
     primaries: set<Node> = {}
   }
@@ -116,6 +118,8 @@ machine Trials {
     died: bool = false
     /// The number of monitors that must succeed after a recovery, before the cluster has had time to learn of it.
     unconfirmed: int = 0
+    /// An interrupted monitor has found that the resource had died.
+    foundLate: bool = false
   }
   timer takes = 1s
 
@@ -146,7 +150,10 @@ machine Trials {
     when job.name == "web" else "it is stuck"
     match doing {
       None => ignore "it is idle"
-      Some(other) => if other.interval > 0 and job.task == "stop" {
+      Some(other) => if other.interval > 0 and job.task == "stop" and config.prompt {
+        foundLate := died
+        finish()
+      } else if other.interval > 0 and job.task == "stop" {
         emit AgentExited(job: other, ending: AgentResult(status: 1, code: 1, at: 0))
       } else {
         emit OperationsOverlap

@@ -14,7 +14,8 @@ use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
 use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow,
   PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
   ClusterOneFencer, PairFailingNotify
-use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FencedOnce, PairFencedOnce, StartedByHand
+use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeStop, FailureChangedBack, FencedOnce,
+  FewerInstances, PairFencedOnce, StartedByHand
 use cluster/models/remote: RemoteDiesLeaving
 use cluster/models/leases: LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
@@ -160,6 +161,24 @@ mutant MissesRecovery of Controller on StartedByHand {
 mutant RestartsAfterChangeBack of Executor on ChangedBack {
   change `size(before(comparisons, change))` to `1`
   caught by noNeedlessStop
+}
+
+/// A failure counts as one under other parameters even if their change was taken back, so its fail count is cleared.
+mutant ForgetsFailureAfterChangeBack of Executor on FailureChangedBack {
+  change `size(before(comparisons, change))` to `if job.expected == 1 then 1 else size(before(comparisons, change))`
+  caught by keepsFailure
+}
+
+/// The failure of a monitor is dropped if a stop has cancelled that monitor meanwhile.
+mutant DropsLateFailure of Executor on FailsBeforeStop {
+  change `or ending.status == 0 and failed(job, ending)` to ``
+  caught by countsFailure
+}
+
+/// No transition follows the one that stops a surplus instance, so the instance that replaces it stays unpromoted.
+mutant LeavesSurvivorUnpromoted of Controller on FewerInstances {
+  change `if stopsSurplusInstance(transition)` to `if false`
+  caught by hasPrimary
 }
 
 /// A pending operation replaces the last action, so a satellite that is lost during its last stop seems to run nothing.

@@ -79,6 +79,16 @@ test('a restart holds a resource stopped until it ends, or the resource is enabl
   expect(off(stoppedForRestart(root, { resource: 'site' }))).toEqual(['address', 'web'])
 })
 
+test('the restart of a clone names a blocked instance, and the others can be restarted one by one', () => {
+  const failedStop = started('ping').replace('"start"', '"stop"').replace('rc-code="0"', 'rc-code="1"')
+  const text = printVerbatim(root)
+  const at = text.lastIndexOf(started('ping'))
+  const blocked = readVerbatim(text.slice(0, at) + failedStop + text.slice(at + started('ping').length), 'cib.xml')
+    .root as Element
+  expect(() => stoppedForRestart(blocked, { resource: 'ping' })).toThrow('ping is blocked on beta after a failure')
+  expect(heldByRestart(stoppedForRestart(blocked, { resource: 'ping', node: 'alpha' }))).toEqual(['ping-clone'])
+})
+
 test('a parameter of a clone goes to its primitive, and one under a rule is left to the operator', () => {
   const pair = { name: 'ip', value: '2' }
   expect(printVerbatim(withValue(root, 'ping-clone', 'instance_attributes', pair))).toContain(

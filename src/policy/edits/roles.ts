@@ -46,6 +46,11 @@ export function stoppedForRestart(given: Element, { resource: id, node }: Placem
   const lineage = lineageOf(root, id)
   const instances = instancesOf(root, id).filter(({ nodes }) => nodes.some(one => one === (node ?? one)))
   if (instances.length === 0) throw new WrongRequest(`${id} is not active${node === undefined ? '' : ` on ${node}`}`)
+  const blockedOn = instances.flatMap(one => (one.instance.blocked ? one.nodes : []))
+  if (blockedOn.length > 0)
+    throw new WrongRequest(
+      `${id} is blocked on ${[...new Set(blockedOn)].join(', ')} after a failure, so it cannot be stopped there. Clean it up first`,
+    )
   if (instances.some(one => !one.instance.managed)) throw new WrongRequest(`${id} is unmanaged or in maintenance`)
   const clone = lineage.find(isClone)
   if (clone && node !== undefined)

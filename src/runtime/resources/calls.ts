@@ -1,6 +1,6 @@
 import { activeRecordAfter, recordedParameters, usesRecordedCall } from '../../../gen/cluster/agent-calls.ts'
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
-import type { Job } from '../../../gen/cluster/outcomes.ts'
+import { comparesFailure, type Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
 import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'
 import { key, mapOf, rec } from '../../core/value.ts'
@@ -20,12 +20,14 @@ export interface AgentCalls {
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
   readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
   readonly ended: (operation: Operation, result: ActionResult) => void
-  /** Compares the parameters of a `compare` job with those that its resource runs with. Undefined if those are not known. */
+  /** Remembers the call as its resource's last failure. */
+  readonly failed: (operation: Operation) => void
+  /** Compares the parameters of a `compare` job with those that its resource runs with, or last failed with. Undefined if those are not known. */
   readonly driftOf: (job: Job) => Drift | undefined
 }
 
 interface Drift {
-  /** The call with which the resource is, or may be, active. */
+  /** The call with which the resource is, or may be, active; or else the one that failed. */
   readonly running: Operation
   /** The parameters that differ. */
   readonly names: readonly string[]
@@ -97,13 +99,16 @@ export function agentCalls(sources: Sources): AgentCalls {
   const calls = new Map<string, Call>()
   /** By resource: the call with which it is active, or may be; and its last stop, which a settling stop repeats. */
   const [active, stopped] = [new Map<string, Operation>(), new Map<string, Operation>()]
+  const lastFailed = new Map<string, Operation>()
 
   return {
     set: (job, call) => void calls.set(key(job), call),
+    failed: operation => void lastFailed.set(operation.resource, operation),
     driftOf: job => {
       const { attributes, ofResource } = calls.get(key(job)) ?? sources.unplanned(job)
       calls.delete(key(job))
-      const [running, wanted] = [active.get(instanceOf(job)), defined(attributes.parameters)]
+      const running = (comparesFailure(job) ? lastFailed : active).get(instanceOf(job))
+      const wanted = defined(attributes.parameters)
       if (!running) return undefined
       const names = [...new Set([...wanted.keys(), ...running.parameters.keys()])].filter(
         name => name !== 'crm_feature_set' && wanted.get(name) !== running.parameters.get(name),

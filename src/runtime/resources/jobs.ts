@@ -109,6 +109,7 @@ export function jobRunner(
     }
     if (settling) sendSignal(rec({ kind: 'Settles', job }))
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
+    if (failed(job, ending) && status !== statuses.cancelled) calls.failed(operation)
     const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, maxReasonLength) : ''
     sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...ending, reason }) }))
   }

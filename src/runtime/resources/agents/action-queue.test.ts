@@ -35,6 +35,22 @@ test('a stop does not wait for a recurring monitor', async () => {
   expect(await monitor).toMatchObject({ status: 1 })
 })
 
+test('a monitor that is about to report a failure is not cancelled by a stop', async () => {
+  const { enqueue } = createActionQueue()
+  const request = { resource: 'web', task: 'monitor', interval: 1_000, timeout: 1_000 }
+  let exit = () => {}
+  const monitor = enqueue(request, async ({ signal }) => {
+    await new Promise<void>(resolve => (exit = resolve))
+    return signal.aborted ? { status: 1, code: 1 } : { status: 0, code: 7 }
+  })
+  const stop = enqueue({ ...request, task: 'stop', interval: 0 }, async () => ({ status: 0, code: 0 }))
+  exit()
+  expect([await monitor, await stop]).toEqual([
+    { status: 0, code: 7 },
+    { status: 0, code: 0 },
+  ])
+})
+
 test('a process that cannot be killed blocks the actions of its own resource only', async () => {
   const { enqueue } = createActionQueue()
   const request = { resource: 'web', task: 'start', interval: 0, timeout: 20 }

@@ -1,4 +1,4 @@
-import { interruptsMonitors } from '../../../../gen/cluster/agent-order.ts'
+import { interruptionDelay, interruptsMonitors } from '../../../../gen/cluster/agent-order.ts'
 import type { Clock } from '../../host/clock.ts'
 import { type ActionResult, codes, statuses } from './operation.ts'
 import type { AgentSystem, RunControl } from './program.ts'
@@ -11,6 +11,8 @@ interface QueuedAction {
   readonly gone: Promise<unknown>
   readonly recurring: boolean
   readonly cancel: () => void
+  /** Cancels the action, after `interruptionDelay` if it has begun. */
+  readonly interrupt: () => void
 }
 
 export interface ActionRequest {
@@ -51,9 +53,10 @@ export function createActionQueue(system: AgentSystem = realAgents): ActionQueue
     if (closed) return Promise.resolve(cancelled)
     const { resource, queue = resource, task, interval, timeout } = request
     const before = waiting.get(queue) ?? []
-    if (interruptsMonitors(task)) for (const action of before) if (action.recurring) action.cancel()
+    if (interruptsMonitors(task)) for (const action of before) if (action.recurring) action.interrupt()
     const cancellation = new AbortController()
     const held: Promise<unknown>[] = before.map(action => action.gone)
+    let hasBegun = false
 
     async function isFree(): Promise<boolean> {
       await Promise.all(before.map(action => action.ended))
@@ -69,6 +72,7 @@ export function createActionQueue(system: AgentSystem = realAgents): ActionQueue
           reason: `an earlier action of ${resource} is still running`,
         }
       if (cancellation.signal.aborted) return cancelled
+      hasBegun = true
       const holds = (gone: Promise<void>) => void held.push(gone)
       try {
         return await work({ system, until: system.clock.now() + timeout, signal: cancellation.signal, holds })
@@ -83,6 +87,10 @@ export function createActionQueue(system: AgentSystem = realAgents): ActionQueue
       gone: ended.then(() => Promise.all(held)).then(leave),
       recurring: interval > 0,
       cancel: () => cancellation.abort(),
+      interrupt: () => {
+        if (hasBegun) void ended.then(system.clock.after(interruptionDelay(), action.cancel))
+        else action.cancel()
+      },
     }
     function leave(): void {
       const left = waiting.get(queue)?.filter(one => one !== action) ?? []
