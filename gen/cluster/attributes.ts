@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'cbd4d4abe1280ebcbebafedd51b0aae5db86e2089ce85c83688e96e5c7c4a6e8',
+  hash: '60b5462efae119652ffa8662396b53b75f81cbec318b107e40eaca82be48d69a',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

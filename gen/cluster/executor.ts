@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '2c268ef13784df7ccc4292e634a906fdf0b179d894c6a76aa458a5f88513ca17',
+  hash: '7f4cd74387dd47afce190fbca68e0201f607c1c394aa736ef53aa28b6ed6c9e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '03bc84b8140a606889200edc12aad87b3727fa5ff75dc0bb2305b0e0c346a2c1',
+  hash: 'a1d4ffa0347dce86e0f6aac20bc74730a8bf964aca7d05c99985c215dc551b3b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '377d2042a8bbfac658824784e745d7805c2d1fa20ffa294ba2bc40fce628acd1',
+  hash: '0df27d17c1eeecc554900d000c083c4168831665db83e39da395453bcbe5c942',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '33a1ac2930c7c88fddfd4cb906c00dae3824e80b94115c335b190a172dc0ee02',
+  hash: '10e0c7cc03974224452b3119cec3a623404e6d49dae488bcd0232012f388ce7b',
   config: settings.fields,
   phases: [],
   state: rules.state,

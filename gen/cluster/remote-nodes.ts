@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'fa6a6f08fcb410a0c61a310190f5ceb931b1420df70be656f9fe215ec52a5579',
+  hash: '7eaa52617791925788100b9db56e4f6615df5d0723a4923488915ca4a70c895d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

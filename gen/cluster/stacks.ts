@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'bde690c16d95be4ff548a4c2f15bf7cbbb55c836cbfb7c3865a6aed13a80097d',
+  hash: 'da2ae00c96f0d784a5f610561e2375b25b16afa38d13de2c83bd1cff6d550779',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '0bb87ba8808abbe74bc14d8988a230f52c40340d1d08c0ee22b8be61fbaf33ca',
+  hash: 'befaf54f56fc774aee4cc69a3c0e65908dfd3b0a48c737761b276f16e1679c41',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '88aa014f099cd87051e12a3bee04fcb14f448e78ec727bfea5f0f26d5db4946a',
+  hash: '638b8ddd3375342e7358f39acfbc31fddd0285a3b6e8a353f106d60743ab323e',
   config: settings.fields,
   phases: [],
   state: rules.state,

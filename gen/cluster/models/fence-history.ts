@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ffcab794ffee48a8526e56a25d292fe7f5411952819641ce5ff922fc248f3fd0',
+  hash: 'fe48f9d92ad9f1a10c9f0f2c97265eaf04107da1c14b27a828c7c9ec0e9e0f22',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '32c3a9289b4718a63ee339003960b2e2cdd02705a2b931d1f1a03e73943d24b9',
+  hash: '955a6a8a6d0cb248d7215e6de51ca3091ffc0ebd60c7fd95befc31b2fb6f911b',
   config: settings.fields,
   phases: [],
   state: rules.state,

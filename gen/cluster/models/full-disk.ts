@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'fe974c5f409ad70c6a813a465340a81ccd2c7bac94187cfdd641fdd29b825d93',
+  hash: '09674235774b00c01c05efbc7de227bc7924aca41bca450382a38cdb7ca34dc9',
   config: settings.fields,
   phases: [],
   state: rules.state,

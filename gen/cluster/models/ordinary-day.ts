@@ -16,7 +16,13 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Cluster } from '../../cluster/messages.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type CancelRecurring,
+  CancelRecurringShape,
+  type Cluster,
+} from '../../cluster/messages.ts'
 import { promotable, sized, withAddress } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
 
@@ -39,6 +45,7 @@ export interface FailureFoundConfig {}
 
 export interface FailureFoundState {
   readonly ever: boolean
+  readonly cancelled: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -50,6 +57,7 @@ type FailureFoundWork = Work<FailureFoundConfig, FailureFoundState>
 function fresh(): FailureFoundState {
   return {
     ever: false,
+    cancelled: false,
     armed: emptySet(),
   }
 }
@@ -58,6 +66,7 @@ function fresh(): FailureFoundState {
 function copy(state: FailureFoundState): Open<FailureFoundState> {
   return {
     ever: state.ever,
+    cancelled: state.cancelled,
     armed: state.armed,
   }
 }
@@ -66,18 +75,25 @@ function copy(state: FailureFoundState): Open<FailureFoundState> {
 function react(name: string): Reaction<FailureFoundWork> {
   return match<string, Reaction<FailureFoundWork>>(name)
     .with('start', () => () => {})
+    .with('CancelRecurring', () => (x, { at }) => onCancelRecurring(x, at))
     .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:69 */
+/** spec/cluster/models/ordinary-day.mu:70 */
+function onCancelRecurring(x: FailureFoundWork, node: NodeId): void {
+  const { state } = x
+  state.cancelled = x.wrote(0, true)
+}
+
+/** spec/cluster/models/ordinary-day.mu:71 */
 function onAnnounce(x: FailureFoundWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(0, job.interval > 0 && failed(job, ending))) {
-        state.ever = x.wrote(1, true)
+      if (x.asked(1, job.interval > 0 && failed(job, ending))) {
+        state.ever = x.wrote(2, true)
         break matched
       }
     }
@@ -94,31 +110,36 @@ const settings: Settings<FailureFoundConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 70, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
-  /* 1 */ { kind: 'assign', file, line: 71, column: 7, text: 'ever := true', field: 'ever' },
+  /* 0 */ { kind: 'assign', file, line: 70, column: 32, text: 'cancelled := true', field: 'cancelled' },
+  /* 1 */ { kind: 'where', file, line: 72, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
+  /* 2 */ { kind: 'assign', file, line: 73, column: 7, text: 'ever := true', field: 'ever' },
 ]
 
 const rules: Rules<FailureFoundConfig, FailureFoundState> = {
   state: [
     { name: 'ever', shape: { kind: 'bool' }, durable: false },
+    { name: 'cancelled', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<FailureFoundState, Open<FailureFoundState>>(before, write),
 }
 
-/** Records whether a recurring monitor has reported a failure. (spec/cluster/models/ordinary-day.mu:65) */
+/**
+ * Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
+ * (spec/cluster/models/ordinary-day.mu:65)
+ */
 export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: 'cf658fe25f9b23b049da21d40cef525e2f91f2b9cbdee906580cc36704bf1b6c',
+  hash: 'df72b2171b0b3a3e17333ba17c1b9640f9852d8cd3dceaa4fdcad6d1b787d8a8',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [AnnounceShape],
+  hears: [CancelRecurringShape, AnnounceShape],
   sends: [],
   emits: [],
   sites,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '635df9833c30a8862b7d87954d1a42c833e00701f93d1e33877305a481bc55f0',
+  hash: '541a87103c485fbb4f4b8e568d255ed15edd70a87c678a3f81120319b949a287',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'af773a8fb5a253957abeb1727152564e6fcae1f6b31fb4f7d71bd3e960397c84',
+  hash: '1acc019f73551579e486eb957ab9363ba047fdd5e2a16df021332644d95c2392',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'f1bcd7f4e1e5f37151dacf7a98539f88c349d0982f9b486413091a5761acad92',
+  hash: 'aaf07cb556a56ab3b42135f174fe4c66528faec61625ce513eaf9af22b097657',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '8ad4682467aaeba1ebb35c8a6876bbf8be9a7bdc1fd0db33c694da680a761399',
+  hash: '0bd8c3105f07dbcb471b56bb3e0be95624a7d5d219e3902b28bfd4756722b6ca',
   config: settings.fields,
   phases: [],
   state: rules.state,

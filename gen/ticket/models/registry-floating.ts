@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'a778549cf444f330f21ab9dd41db4c16e7eb378f43b8a44cc8502d2dddeedd53',
+  hash: 'c7773143324e41a7b4f0312b4c8f62e5ddace5a6d8620d8398cd1aede86b56b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

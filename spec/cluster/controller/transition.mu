@@ -5,11 +5,12 @@
 
 use policy/cib: Cib
 use policy/values: durationValue
-use cluster/outcomes: Job, NodeHistory, nodeHistoryOf, sameResource, withPendingOperation, withFailuresCleared,
+use cluster/outcomes: mayRun, Job, NodeHistory, nodeHistoryOf, sameResource, withPendingOperation, withFailuresCleared,
   withoutHistory, withoutMonitor, busy, cancelsMonitors, isMonitorEntry, isProbe, outcomesOf, withTransientValue
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
-use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations
+use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations,
+  withoutOldRoutes
 use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
 use cluster/cleanup: ownProbesDue, withoutCleanedUp
@@ -20,7 +21,7 @@ use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, stopsSurplusInstance,
   unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
-  isVacated, underDeadman
+  isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
   CancelRecurring, Drain, RemotesSettled, booleanValue, withTransientAttributes, shutdownBarrierId
@@ -49,7 +50,7 @@ part of Controller {
   /// Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
   /// Fencing in progress continues across transitions.
   routine advance() {
-    when not awaitingNodes else "the starting cluster still waits for its nodes"
+    when not awaitingNodes or hasLeftoverWithoutTicket() else "the starting cluster still waits for its nodes"
     if aborted { fireUnabortable() }
     when not awaitingSatellites else "satellites have yet to report"
     if aborted and not underWay() { examineResources() }
@@ -69,6 +70,15 @@ part of Controller {
     }
     let actions = fencingIn(steps & index.fences)
     requestFencing({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
+  }
+
+  /// Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
+  fn hasLeftoverWithoutTicket(): bool {
+    let names = withoutTicket(replica.cluster.cib)
+    return
+      (exists _, report in reports: exists job in report.unprobed: job.name in names)
+        or exists _, h in replica.cluster.hosts & members:
+          exists history in activeIn(hostHistory(h)): history.name in names
   }
 
   /// The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
@@ -144,7 +154,7 @@ part of Controller {
 
   /// The scheduler's input. The nodes in `away` are satellites in their grace period.
   fn schedulerInput(given: Cib, away: set<int>): Cib {
-    var cib = withSafeMigrations(asLastReported(given, away))
+    var cib = withoutOldRoutes(withSafeMigrations(asLastReported(given, away)))
     for _, h in replica.cluster.hosts
       & beingRebooted() {
       cib.nodes[h] := withNodeHistory(
@@ -157,9 +167,9 @@ part of Controller {
 
   /// Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
   /// `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
-  /// a ticket has been lost, and only the urgent steps are taken.
+  /// or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
   routine computeTransition() {
-    let urgent = underWay()
+    let urgent = underWay() or awaitingNodes
     let cluster = withTransientAttributes(replica.cluster, attributes)
     let away = toSet(values(cluster.hosts & inGracePeriod))
     let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
@@ -168,6 +178,7 @@ part of Controller {
     let transition = runScheduler(if urgent then assumingActive(assumed) else assumed)
     let all = afterOpposites(canonicalSteps(transition), cib)
     steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
     let count = size(steps)
     if not urgent { steps := probesFirst(steps, transition.work, probesMayFindActive()) }
@@ -276,6 +287,10 @@ part of Controller {
         if Some(h) == place() { own := withFailuresCleared(own, name) }
       }
       DeleteHistory(h, name) => {
+        // The instances of an anonymous clone share one history per node, and each of them schedules its deletion.
+        let mayBeActive = exists one in hostHistory(h).histories: one.name == name and mayRun(one.entries)
+        when not mayBeActive or no r in replica.cluster.cib.resources: r.name == name
+          else "the history shows the agent with which the resource has to be stopped"
         setHostHistory(h, withoutHistory(hostHistory(h), name))
         commandSatellite(h, DropHistory(name))
         if Some(h) == place() { own := withoutHistory(own, name) }

@@ -87,7 +87,8 @@ model FailureChangedBack of ClusterGuarantees {
     operator Die at members <= 1
   }
   monitors ActiveOnce, NoNeedlessDisruption, FailureFound
-  always keepsFailure: FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
+  always keepsFailure:
+    FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
   sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
   expect holds, distinct 2_953
 }

@@ -17,7 +17,7 @@ use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryResta
 use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeStop, FailureChangedBack, FencedOnce,
   FewerInstances, PairFencedOnce, StartedByHand
 use cluster/models/remote: RemoteDiesLeaving
-use cluster/models/leases: LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
+use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
 use cluster/models/configuration-changes: PairChanges, CleanupInFlight, ChangeInFlight, ChangeCorrects, ChangeDemotes,
   ClusterTornChange, ClusterLostDisk, PairStandby
@@ -153,7 +153,8 @@ mutant ActsBeforeProbes of Controller on CleanupOfClone {
 
 /// A monitor that succeeds again after a failure is not reported.
 mutant MissesRecovery of Controller on StartedByHand {
-  change `mustRecord(own, job, ending)` to `mustRecord(own, job, ending) and (failed(job, ending) or own.failures == [])`
+  change `mustRecord(own, job, ending)` to `mustRecord(own, job, ending)
+    and (failed(job, ending) or own.failures == [])`
   caught by noNeedlessStop
 }
 
@@ -183,7 +184,8 @@ mutant LeavesSurvivorUnpromoted of Controller on FewerInstances {
 
 /// A pending operation replaces the last action, so a satellite that is lost during its last stop seems to run nothing.
 mutant PendingStopHidesResource of Controller on RemoteDiesLeaving {
-  change `withPending(hostHistory(h), job, route)` to `withPending(withoutHistory(hostHistory(h), job.name), job, route)`
+  change `withPending(hostHistory(h), job, route)` to `withPending(
+    withoutHistory(hostHistory(h), job.name), job, route)`
   caught by once
 }
 
@@ -348,6 +350,12 @@ mutant RestoresGrant of Leases on GrantAfterReboot {
 mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
   change `or mayRunWithoutTicket(replica.cluster.cib)` to ``
   caught by stops
+}
+
+/// A starting cluster waits for its absent nodes before it stops the resources of a lost ticket.
+mutant StopWaitsForStartup of Controller on LeaseAtStartup {
+  change `or hasLeftoverWithoutTicket()` to ``
+  caught by stopsAtOnce
 }
 
 /// A lost ticket is urgent only for resources that are known to be active.

@@ -1,12 +1,13 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
+import { withoutOldRoutes } from '../../../gen/cluster/migration.ts'
 import { isActionEntry, showsFailure } from '../../../gen/cluster/outcomes.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { pending } from '../../../gen/policy/unpack/operations.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'
-import { digestOf } from '../../formats/cib/digest.ts'
+import { digestOf, nothingForcesRestart, outdatedDigest } from '../../formats/cib/digest.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { featureSet } from '../../policy/graph/attributes.ts'
 import { digestedParameters, parametersIn } from '../../policy/parameters.ts'
@@ -33,7 +34,7 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
   )
   const scheduled = withTransientAttributes(replica.cluster, written).cib.nodes.items
   const transient = attributesOf(node, state)
-  const states = cib.nodes.items.flatMap((entry, at) =>
+  const states = withoutOldRoutes(cib).nodes.items.flatMap((entry, at) =>
     nodeState(
       entry,
       ids[at] ?? '',
@@ -160,9 +161,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
   return element('lrm_resource', { id, class: standard, provider: provider || undefined, type }, operations)
 }
 
-/** A digest that matches no parameters. The controller records only whether parameters have changed, not their old values. */
-const outdated = '0'.repeat(32)
-
+/** The history records only whether parameters have changed, not their old values. */
 function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Digests {
   const known = configurationOf(cluster)
   const attributes = mapOf([...new Map([...merged(permanent, emptyContext), ...merged(transient, emptyContext)])])
@@ -170,9 +169,8 @@ function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Diges
   return (resource, outcome) => {
     const found = find?.(resource)
     if (!known || !found || outcome.parameters === 'Restarting' || outcome.parameters === 'Unrecorded')
-      return { 'op-digest': outdated }
-    if (outcome.parameters === 'Reloadable')
-      return { 'op-digest': outdated, 'op-force-restart': ' ', 'op-restart-digest': digestOf(new Map()) }
+      return { 'op-digest': outdatedDigest }
+    if (outcome.parameters === 'Reloadable') return { 'op-digest': outdatedDigest, ...nothingForcesRestart }
     return { 'op-digest': digestOf(digestedParameters(known.document, found, outcome, attributes).all) }
   }
 }

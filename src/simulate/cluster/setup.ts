@@ -22,6 +22,8 @@ export interface Setup {
   }
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup
+  /** The schedule is an ordinary day: many commands, and few faults or none. */
+  readonly ordinaryDay?: boolean
   /** One line for reports. */
   readonly summary: string
 }
@@ -43,6 +45,8 @@ export const satelliteName = (i: number): string => `s${i + 1}`
 
 export interface SiteSetup {
   readonly conf: CorosyncConf
+  /** Each reload alternates between `conf` and this one. */
+  readonly otherConf?: CorosyncConf
   readonly cib: string
   /** Keyed by the `ip` parameter of a fence device. A device without an entry switches the node that the request names. */
   readonly switches: ReadonlyMap<string, PowerSwitch>
@@ -68,6 +72,11 @@ export const replica = 'replica'
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)
+}
+
+/** The time after which the ring has noticed the loss of a node. */
+export function membershipTime({ conf, otherConf = conf }: SiteSetup): number {
+  return Math.max(...[conf, otherConf].map(({ totem }) => totem.token + totem.consensus))
 }
 
 /** Whether each fence device is reachable from at least one of these nodes. */

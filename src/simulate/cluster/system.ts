@@ -6,7 +6,9 @@ import type { Files } from '../../runtime/host/files.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
 import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
-import { createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
+import type { KnetSettings } from '../../runtime/ring/knet/settings.ts'
+import { openKnet } from '../../runtime/ring/knet/transport.ts'
+import { type bindEndpoint, createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
 import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
 import type { Json } from '../../trace/values.ts'
@@ -14,7 +16,8 @@ import { failure } from './disk.ts'
 import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
 
-const epoch = Date.UTC(2026, 0, 1)
+/** The wall-clock time at which each run begins. */
+export const epoch = Date.UTC(2026, 0, 1)
 /** The socket of a stopped process drops datagrams once this many callbacks are deferred. */
 const socketBuffer = 200
 
@@ -22,11 +25,16 @@ const socketBuffer = 200
 export function systemOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>): System {
   const clock = clockOf(world, process)
   const openUdp: System['openUdp'] = async options => udpOf(world, process, peers, { ...options, soon: clock.soon })
+  const bind: typeof bindEndpoint = async (self, bound) => {
+    const { addresses, link } = bound as KnetSettings['links'][number]
+    return endpoint({ datagrams: socketOf(world, process, peers, { self, addresses }, link) }, addresses)
+  }
   return {
     clock,
     files: filesOf(world, process),
     bootId: () => String(process.machine.bootedAt),
     openUdp,
+    openKnet: options => openKnet({ ...options, soon: clock.soon, system: { bind, clock } }),
     openLinks: linksOver(openUdp),
     openControl: async (_, handlers) => {
       process.control = handlers
@@ -118,28 +126,38 @@ function filesOf(world: World, process: Process): Files {
   }
 }
 
-function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
+/** A socket on one link. `addresses` lists the nodes on that link, including this one. */
+function socketOf(
+  world: World,
+  process: Process,
+  peers: ReadonlyMap<NodeId, Machine>,
+  { self, addresses }: Pick<UdpOptions, 'self' | 'addresses'>,
+  link: number,
+): Datagrams {
   const { machine, unit } = process
-  const source = options.addresses.get(options.self) ?? ''
-  const routes = new Map([...options.addresses].map(([id, address]) => [address, peers.get(id) as Machine]))
-  const datagrams: Datagrams = {
+  const source = addresses.get(self) ?? ''
+  const routes = new Map([...addresses].map(([id, address]) => [address, peers.get(id) as Machine]))
+  const isDown = (at: Machine): boolean => unit === 'node' && faultOn(world, at, 'link-down')?.amount === link
+  return {
     send: (bytes, address, left) => {
       const listed = routes.get(address) as Machine
       const to = unit === 'booth' ? memberOf(listed) : listed
       const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
-      const datagram = { kind: 'Datagram', unit, source, bytes } as Datagram
-      if (process.alive && !(loss && machine.r.chance(loss / 100))) world.net.send(machine.index, to.index, datagram)
+      const lost = (loss && machine.r.chance(loss / 100)) || isDown(machine) || isDown(to)
+      const datagram = { kind: 'Datagram', unit, link, source, bytes } as Datagram
+      if (process.alive && !lost) world.net.send(machine.index, to.index, datagram)
       left(null)
     },
-    listen: sendSignal => {
-      process.receive = ({ bytes, source }) => {
-        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => sendSignal(bytes, source))
-      }
-    },
-    close: async () => {
-      process.receive = undefined
-    },
+    listen: receive =>
+      void process.receivers.set(link, ({ bytes, source }) => {
+        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => receive(bytes, source))
+      }),
+    close: async () => void process.receivers.delete(link),
   }
+}
+
+function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
+  const datagrams = socketOf(world, process, peers, options, 0)
   const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
   datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from)))
   return udpu

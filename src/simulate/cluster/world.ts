@@ -1,5 +1,6 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type Random, random } from '../../core/random.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { ControlHandlers } from '../../runtime/control/control.ts'
 import type { Daemon, Exit } from '../../runtime/daemon/daemon.ts'
 import type { Host } from '../../runtime/host/host.ts'
@@ -34,6 +35,8 @@ export interface Violation {
 }
 
 export interface Site extends SiteSetup, CibFacts {
+  /** The corosync.conf on the nodes' disks. */
+  currentConf: CorosyncConf
   readonly machines: Machine[]
   /** The satellites that run this site's resources. */
   readonly remotes: Machine[]
@@ -61,6 +64,10 @@ export interface Machine {
    * The stop must use the same definition. A probe with another definition removes the entry, so that the stop is not checked.
    */
   readonly definitions: Map<string, number>
+  /** What the cluster can know of each instance (see `conditions.ts`). */
+  readonly health: Map<string, Health>
+  /** Dead resources that run again from this time on, by themselves or started by hand, unless the cluster acts on them first. */
+  readonly revivals: Map<string, { readonly at: number; readonly instance: Instance }>
   readonly agents: Set<RunningAgent>
   /** The power supplies that a fence device has switched off. The machine loses power when both are off. */
   readonly switchedOff: Set<Supply>
@@ -72,6 +79,14 @@ export interface Machine {
   bootedAt: number
   /** When an agent other than a recurring monitor last ended. */
   busyAt: number
+  /** When a daemon last continued after SIGSTOP. */
+  resumedAt: number
+}
+
+interface Health {
+  readonly hasFailed: boolean
+  /** The number of monitors that must succeed before the instance counts as healthy. */
+  readonly unconfirmed: number
 }
 
 export interface Instance {
@@ -85,6 +100,8 @@ export interface RunningAgent {
   /** The agent's resource, if a fault makes this action fail, run slowly or hang. */
   readonly faultyResource: string | undefined
   readonly isProbe: boolean
+  /** The instance that it acts on. */
+  readonly instance: string | undefined
   readonly timeout: number
   readonly kill: () => void
 }
@@ -102,16 +119,20 @@ export interface Process {
   daemon?: Daemon
   /** Absent while the process runs, and if it was killed. */
   exit?: Exit
+  /** The error at which it halted, or failed to start. */
+  error?: Error | undefined
   /** The runtime that executes the daemon's state machines. */
   host?: Host
   control?: ControlHandlers | undefined
-  receive?: ((datagram: Datagram) => void) | undefined
+  /** The listeners of its sockets, by link. */
+  readonly receivers: Map<number, (datagram: Datagram) => void>
   /** Callbacks that break the open connections to its control socket when the process ends. */
   readonly hangUps: Set<() => void>
 }
 
 export interface Datagram extends Named {
   readonly unit: Unit
+  readonly link: number
   readonly source: string
   readonly bytes: Uint8Array
 }
@@ -120,8 +141,8 @@ interface Observer {
   readonly power?: (machine: Machine) => void
   /** A resource became active or inactive. If `promoted` is true, `active` instead says whether it gained or lost the promoted role. */
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
-  /** Receives the actions of agents, as signals of `spec/cluster/properties.mu`. */
-  readonly agent?: (machine: Machine, signal: object) => void
+  /** Receives the ground truth, as signals of `spec/cluster/properties.mu` and `spec/cluster/disruptions.mu`. */
+  readonly report?: (machine: Machine, signal: object) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
   /** Returns the handler for this kind of signal from a daemon, if the observer has one. */
@@ -148,10 +169,13 @@ export function createWorld(
     loss: 0,
     duplicate: r.pick([0, 0.01]),
   }
-  const net = simNet(clock, r.fork(0), links, ({ to, message }) =>
-    machines[to]?.processes.get((message as Datagram).unit)?.receive?.(message as Datagram),
+  const net = simNet(clock, r.fork(0), links, ({ to, message }) => {
+    const datagram = message as Datagram
+    machines[to]?.processes.get(datagram.unit)?.receivers.get(datagram.link)?.(datagram)
+  })
+  const sites = setup.sites.map(
+    (site, i): Site => ({ ...site, ...(facts[i] as CibFacts), currentConf: site.conf, machines: [], remotes: [] }),
   )
-  const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [], remotes: [] }))
   const world: World = {
     setup,
     clock,
@@ -180,6 +204,8 @@ export function createWorld(
       processes: new Map(),
       resources: new Map(),
       definitions: new Map(),
+      health: new Map(),
+      revivals: new Map(),
       agents: new Set(),
       switchedOff: new Set(),
       notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
@@ -187,6 +213,7 @@ export function createWorld(
       on: false,
       bootedAt: 0,
       busyAt: 0,
+      resumedAt: -1,
     }
     to.push(machine)
     site?.[to === machines ? 'machines' : 'remotes'].push(machine)
@@ -211,6 +238,10 @@ export function memberOf(machine: Machine): Machine {
 export function faultOn(world: World, { name }: Machine, kind: Kind): Fault | undefined {
   for (const fault of world.faults) if (fault.kind === kind && fault.on.includes(name)) return fault
   return undefined
+}
+
+export function report(world: World, machine: Machine, signal: object): void {
+  for (const one of world.observers) one.report?.(machine, signal)
 }
 
 export function violate(world: World, property: string, text: string): void {
@@ -253,6 +284,8 @@ export function setPower(world: World, machine: Machine, on: boolean): void {
     for (const process of machine.processes.values()) endProcess(world, process)
     for (const agent of machine.agents) agent.kill()
     machine.resources.clear()
+    machine.health.clear()
+    machine.revivals.clear()
     machine.disk.losePower()
   }
   for (const one of world.observers) one.power?.(machine)

@@ -1,3 +1,4 @@
+import { withSafeMigrationsByDigest } from '../../../../gen/cluster/migration.ts'
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
 import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
@@ -6,6 +7,7 @@ import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members, type Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
+import { nothingForcesRestart, outdatedDigest } from '../../../formats/cib/digest.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { documentOf } from '../../../policy/document.ts'
@@ -26,6 +28,8 @@ import { type Exposure, exposureOf, type Settled } from './exposure.ts'
 export interface Proposal {
   /** The new CIB; its status is ignored. */
   readonly cib?: Element
+  /** The resources whose agents can reload the parameters that `cib` changes. */
+  readonly reloads?: readonly string[] | undefined
   /** A CIB that applies only until the cluster is idle, as during a restart. */
   readonly interim?: Element
   /** Transient attributes of a node; `null` deletes one. */
@@ -52,7 +56,10 @@ export interface DryRun extends Exposure {
 export function dryRun(live: Element, proposal: Proposal, now: number, over: () => boolean): DryRun {
   const before = settled(live, {}, now)
   const after = settled(
-    withTransient(proposal.cib ? withLiveStatus(proposal.cib, live) : live, proposal),
+    withTransient(
+      proposal.cib ? withReloads(withLiveStatus(proposal.cib, live), new Set(proposal.reloads)) : live,
+      proposal,
+    ),
     proposal,
     now,
   )
@@ -97,6 +104,16 @@ function withDemotionsAsStarts(one: Element): Element {
   return { ...one, children: one.children.map(withDemotionsAsStarts) }
 }
 
+/** Records, as Pacemaker does for an agent that can reload, that no parameter forces a restart. An earlier change may still need one. */
+function withReloads(one: Element, names: ReadonlySet<string>, reloads = false): Element {
+  const { name, attributes, children } = one
+  if (names.size === 0 || name === 'configuration') return one
+  if (reloads && attributes['op-digest'] !== outdatedDigest)
+    return { ...one, attributes: { ...attributes, ...nothingForcesRestart } }
+  const isNamed = name === 'lrm_resource' && names.has((attributes.id ?? '').replace(/:\d+$/, ''))
+  return { ...one, children: children.map(child => withReloads(child, names, isNamed)) }
+}
+
 function withTransient(root: Element, { transient }: Proposal): Element {
   if (!transient) return root
   const { node, values } = transient
@@ -138,7 +155,7 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
     if (one.name === confirmFenced) return asFenced(one)
     return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one
   })
-  return rec({ ...start, cib: rec({ ...cib, nodes: new List(nodes) }) })
+  return rec({ ...start, cib: withSafeMigrationsByDigest(rec({ ...cib, nodes: new List(nodes) })) })
 }
 
 function changesOf(
@@ -161,7 +178,14 @@ function changesOf(
       )
       return nodes.length === 0 ? [] : { what, resource, nodes }
     })
+  // A placement lacks the resources that were deleted earlier and have stayed active, as in maintenance mode.
+  const orphans = [...ran].flatMap(([action, nodes]): PlacementChange[] => {
+    const [task, resource = ''] = action.split(' ')
+    const configured = Object.hasOwn(before, resource) || Object.hasOwn(after, resource)
+    return task === 'stop' && !configured ? [{ what: 'Stop', resource, nodes }] : []
+  })
   return [
+    ...orphans,
     ...placementChanges(before, after).map(
       (one): PlacementChange =>
         one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,
