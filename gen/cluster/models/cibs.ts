@@ -22,7 +22,7 @@ import type { Block, Rule, Value } from '../../policy/values.ts'
 /** Small CIBs for the controller's models. */
 
 const file = 'spec/cluster/models/cibs.mu'
-const { itemAt, replaceAt } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
@@ -396,6 +396,34 @@ export function preferringB(given2: Cluster): Cluster {
   })
   given3 = alter(given3, {
     cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+  })
+  return given3
+}
+
+/** The promotable `web` has a monitor for each role. (spec/cluster/models/cibs.mu:173) */
+export function monitoredByRole(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      resources: replaceAt(
+        given3.cib.resources,
+        1,
+        alter(itemAt(given3.cib.resources, 1, '174:3'), {
+          operations: new List<Operation>(
+            List.of<number>(3, 4).items.map(
+              role => Operation$({
+                name: 'monitor',
+                interval: int(1000 * role, '175:42'),
+                role,
+                values: emptyMap<string, Value>(),
+                blocks: List.of<Block>(),
+              })
+            ),
+          ),
+        }),
+        '174:3',
+      ),
+    }),
   })
   return given3
 }

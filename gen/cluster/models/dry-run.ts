@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'befaf54f56fc774aee4cc69a3c0e65908dfd3b0a48c737761b276f16e1679c41',
+  hash: '19f4ad460522c3768bb26ceafb7fc14cfd36ee1632cbfc060e07ccda107e89d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '638b8ddd3375342e7358f39acfbc31fddd0285a3b6e8a353f106d60743ab323e',
+  hash: 'e3cce9582c0952cddd660dde64562718d8e3ec68e0718c66beb93f3698322ab1',
   config: settings.fields,
   phases: [],
   state: rules.state,

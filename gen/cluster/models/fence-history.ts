@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'fe48f9d92ad9f1a10c9f0f2c97265eaf04107da1c14b27a828c7c9ec0e9e0f22',
+  hash: 'ee4d059f7ec0bb13eb0f79a232753f4868cbf74abb2ca3d124db3db83d230aad',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '09674235774b00c01c05efbc7de227bc7924aca41bca450382a38cdb7ca34dc9',
+  hash: '6f61357b87248b5264ca834093e91aeb57bc65023d54cd1caae3bde877d2a14c',
   config: settings.fields,
   phases: [],
   state: rules.state,

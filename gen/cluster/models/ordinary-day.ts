@@ -35,7 +35,7 @@ const file = 'spec/cluster/models/ordinary-day.mu'
 
 /**
  * A promotable clone, and an address that starts after its promotion.
- * (spec/cluster/models/ordinary-day.mu:21)
+ * (spec/cluster/models/ordinary-day.mu:22)
  */
 export function database(count: number): Cluster {
   return withAddress(promotable(sized(count), false))
@@ -80,13 +80,13 @@ function react(name: string): Reaction<FailureFoundWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:70 */
+/** spec/cluster/models/ordinary-day.mu:71 */
 function onCancelRecurring(x: FailureFoundWork, node: NodeId): void {
   const { state } = x
   state.cancelled = x.wrote(0, true)
 }
 
-/** spec/cluster/models/ordinary-day.mu:71 */
+/** spec/cluster/models/ordinary-day.mu:72 */
 function onAnnounce(x: FailureFoundWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   matched: {
@@ -110,9 +110,9 @@ const settings: Settings<FailureFoundConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 70, column: 32, text: 'cancelled := true', field: 'cancelled' },
-  /* 1 */ { kind: 'where', file, line: 72, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
-  /* 2 */ { kind: 'assign', file, line: 73, column: 7, text: 'ever := true', field: 'ever' },
+  /* 0 */ { kind: 'assign', file, line: 71, column: 32, text: 'cancelled := true', field: 'cancelled' },
+  /* 1 */ { kind: 'where', file, line: 73, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
+  /* 2 */ { kind: 'assign', file, line: 74, column: 7, text: 'ever := true', field: 'ever' },
 ]
 
 const rules: Rules<FailureFoundConfig, FailureFoundState> = {
@@ -127,13 +127,13 @@ const rules: Rules<FailureFoundConfig, FailureFoundState> = {
 
 /**
  * Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
- * (spec/cluster/models/ordinary-day.mu:65)
+ * (spec/cluster/models/ordinary-day.mu:66)
  */
 export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: 'df72b2171b0b3a3e17333ba17c1b9640f9852d8cd3dceaa4fdcad6d1b787d8a8',
+  hash: '4be595eedc3f50d2efb9ec45209e4d58b461b51f95606bb3f4879d2f3de843bb',
   config: settings.fields,
   phases: [],
   state: rules.state,

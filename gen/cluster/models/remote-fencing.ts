@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '541a87103c485fbb4f4b8e568d255ed15edd70a87c678a3f81120319b949a287',
+  hash: '06f518173c8708e3d6b824e65170a82a70ff9b02bb5bf23e44b0b6eb66810dd9',
   config: settings.fields,
   phases: [],
   state: rules.state,

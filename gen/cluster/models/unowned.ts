@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'aaf07cb556a56ab3b42135f174fe4c66528faec61625ce513eaf9af22b097657',
+  hash: 'bd6d053aae17568355eaa979dfbe69f38e90a6ccc4a7b45b78c706df49aad8c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

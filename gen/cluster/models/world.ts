@@ -330,7 +330,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: 'f102b20b5b7cd9526cea4785295cda103cbcf23d7f386ea2f136eaef4c36ca44',
+  hash: 'fdf68dc8cb91355b713eea4fdfa6031d083d6b7b8410e7c7dcbd93fcc69f19ad',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -356,7 +356,7 @@ export interface TrialsConfig {
   readonly misconfigured: boolean
   /** The agent can reload its parameters. */
   readonly reloads: boolean
-  /** A monitor exits by itself before the stop that interrupts it. */
+  /** A monitor exits by itself before the stop or demotion that interrupts it. */
   readonly prompt: boolean
   /** The nodes on which `web` is promoted before the cluster starts. */
   readonly primaries: SortedSet<NodeId>
@@ -379,8 +379,8 @@ export interface TrialsState {
   readonly died: boolean
   /** The number of monitors that must succeed after a recovery, before the cluster has had time to learn of it. */
   readonly unconfirmed: number
-  /** An interrupted monitor has found that the resource had died. */
-  readonly foundLate: boolean
+  /** A `prompt` monitor has found that the resource had died. */
+  readonly foundDead: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -405,7 +405,7 @@ function freshOfTrials(): TrialsState {
     planned: '',
     died: false,
     unconfirmed: 0,
-    foundLate: false,
+    foundDead: false,
     armed: emptySet(),
   }
 }
@@ -425,7 +425,7 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
     planned: state.planned,
     died: state.died,
     unconfirmed: state.unconfirmed,
-    foundLate: state.foundLate,
+    foundDead: state.foundDead,
     armed: state.armed,
   }
 }
@@ -452,14 +452,14 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
 /** spec/cluster/models/world.mu:126 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
-  if (!x.asked(12, boots !== state.boot)) return x.refuse(12) // only the daemon has restarted
-  state.boot = x.wrote(13, boots)
-  state.active = x.wrote(14, false)
-  state.promoted = x.wrote(15, false)
-  state.address = x.wrote(16, false)
-  state.definition = x.wrote(17, '')
-  state.hasFailed = x.wrote(18, false)
-  if (!x.asked(19, boots === 0 && has(config.primaries, self))) return x.refuse(19) // nothing runs after a boot
+  if (!x.asked(13, boots !== state.boot)) return x.refuse(13) // only the daemon has restarted
+  state.boot = x.wrote(14, boots)
+  state.active = x.wrote(15, false)
+  state.promoted = x.wrote(16, false)
+  state.address = x.wrote(17, false)
+  state.definition = x.wrote(18, '')
+  state.hasFailed = x.wrote(19, false)
+  if (!x.asked(20, boots === 0 && has(config.primaries, self))) return x.refuse(20) // nothing runs after a boot
   act(x, 'start')
   act(x, 'promote')
 }
@@ -467,7 +467,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
 /** spec/cluster/models/world.mu:138 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
-  if (x.asked(20, state.active)) {
+  if (x.asked(21, state.active)) {
     x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]) }))
   }
 }
@@ -475,26 +475,25 @@ function onStartOfTrials(x: TrialsWork): void {
 /** spec/cluster/models/world.mu:141 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
-  state.planned = x.wrote(21, labelIn(cluster))
+  state.planned = x.wrote(22, labelIn(cluster))
 }
 
 /** spec/cluster/models/world.mu:142 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { config, state } = x
-  if (x.asked(22, job.name === 'address')) {
+  if (x.asked(23, job.name === 'address')) {
     runAddress(x, job)
     return
   }
-  if (x.asked(23, job.name !== 'web' && job.task !== 'start')) {
+  if (x.asked(24, job.name !== 'web' && job.task !== 'start')) {
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
   }
-  if (!x.asked(24, job.name === 'web')) return x.refuse(24) // it is stuck
+  if (!x.asked(25, job.name === 'web')) return x.refuse(25) // it is stuck
   const other = state.doing
   if (other === null) {
     x.ignore('it is idle')
   } else {
-    if (x.asked(25, other.interval > 0 && job.task === 'stop' && config.prompt)) {
-      state.foundLate = x.wrote(26, state.died)
+    if (x.asked(26, other.interval > 0 && among<string>(job.task, 'stop', 'demote') && config.prompt)) {
       finish(x)
     } else if (x.asked(27, other.interval > 0 && job.task === 'stop')) {
       x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0, reason: '' }) }))
@@ -513,26 +512,26 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:188 */
+/** spec/cluster/models/world.mu:187 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(34, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:189 */
+/** spec/cluster/models/world.mu:188 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(35, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:191) */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:190) */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
   state.configured = x.wrote(36, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(37, state.configured)
 }
 
-/** spec/cluster/models/world.mu:197 */
+/** spec/cluster/models/world.mu:196 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -542,12 +541,12 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:203 */
+/** spec/cluster/models/world.mu:202 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:204 */
+/** spec/cluster/models/world.mu:203 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(38, state.doing !== null)) return x.refuse(38) // it does nothing
@@ -581,7 +580,7 @@ function onRecover(x: TrialsWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:170 */
+/** spec/cluster/models/world.mu:169 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
@@ -601,7 +600,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:182) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:181) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -615,24 +614,25 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:209 */
+/** spec/cluster/models/world.mu:208 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
   const job = state.doing
   if (job !== null) {
     state.doing = x.wrote(4, null)
+    state.foundDead = x.wrote(5, state.foundDead || config.prompt && !state.active && job.interval > 0)
     const refuses = config.misconfigured && state.definition === '' && job.task === 'start'
     const failing = refuses || state.fails && job.task !== 'monitor' || has(config.broken, job.task)
-    if (x.asked(5, failing)) {
-      state.fails = x.wrote(6, false)
+    if (x.asked(6, failing)) {
+      state.fails = x.wrote(7, false)
       reportCondition(x, false)
     } else {
       act(x, job.task)
     }
-    if (x.asked(7, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(8, int(state.unconfirmed - 1, '221:22'))
-      if (x.asked(9, state.unconfirmed === 0)) {
+    if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '221:22'))
+      if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
     }
@@ -656,12 +656,12 @@ function act(x: TrialsWork, task: string): void {
   } else {
     return
   }
-  state.active = x.wrote(10, task !== 'stop')
-  state.promoted = x.wrote(11, task === 'promote')
+  state.active = x.wrote(11, task !== 'stop')
+  state.promoted = x.wrote(12, task === 'promote')
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:196) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:195) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -687,46 +687,46 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 171, column: 8, text: 'job.task in { "start", "stop" }' },
-  /* 1 */ { kind: 'assign', file, line: 172, column: 7, text: 'address := job.task == "start"', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 183, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 210, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'if', file, line: 214, column: 8, text: 'failing' },
-  /* 6 */ { kind: 'assign', file, line: 215, column: 7, text: 'fails := false', field: 'fails' },
-  /* 7 */ { kind: 'if', file, line: 220, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 8 */ { kind: 'assign', file, line: 221, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 9 */ { kind: 'if', file, line: 222, column: 10, text: 'unconfirmed == 0' },
-  /* 10 */ { kind: 'assign', file, line: 236, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 237, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 12 */ { kind: 'when', file, line: 127, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 13 */ { kind: 'assign', file, line: 128, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 14 */ { kind: 'assign', file, line: 129, column: 5, text: 'active := false', field: 'active' },
-  /* 15 */ { kind: 'assign', file, line: 130, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 16 */ { kind: 'assign', file, line: 131, column: 5, text: 'address := false', field: 'address' },
-  /* 17 */ { kind: 'assign', file, line: 132, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 18 */ { kind: 'assign', file, line: 133, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 19 */ { kind: 'when', file, line: 134, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 20 */ { kind: 'if', file, line: 139, column: 8, text: 'active' },
-  /* 21 */ { kind: 'assign', file, line: 141, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 22 */ { kind: 'if', file, line: 143, column: 8, text: 'job.name == "address"' },
-  /* 23 */ { kind: 'if', file, line: 147, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 24 */ { kind: 'when', file, line: 150, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 25 */ { kind: 'if', file, line: 153, column: 25, text: 'other.interval > 0 and job.task == "stop" and config.prompt' },
-  /* 26 */ { kind: 'assign', file, line: 154, column: 9, text: 'foundLate := died', field: 'foundLate' },
-  /* 27 */ { kind: 'if', file, line: 156, column: 17, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 28 */ { kind: 'assign', file, line: 162, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 29 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 30 */ { kind: 'assign', file, line: 163, column: 50, text: 'definition := planned', field: 'definition' },
-  /* 31 */ { kind: 'if', file, line: 164, column: 8, text: 'job.task != "monitor"' },
-  /* 32 */ { kind: 'assign', file, line: 165, column: 7, text: 'died := false', field: 'died' },
-  /* 33 */ { kind: 'assign', file, line: 166, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 34 */ { kind: 'assign', file, line: 188, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 35 */ { kind: 'assign', file, line: 189, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 36 */ { kind: 'assign', file, line: 192, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 37 */ { kind: 'assign', file, line: 193, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 38 */ { kind: 'when', file, line: 205, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 39 */ { kind: 'assign', file, line: 206, column: 5, text: 'fails := true', field: 'fails' },
+  /* 0 */ { kind: 'if', file, line: 170, column: 8, text: 'job.task in { "start", "stop" }' },
+  /* 1 */ { kind: 'assign', file, line: 171, column: 7, text: 'address := job.task == "start"', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 182, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 209, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 210, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 211, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 214, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 215, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 220, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 221, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 222, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'assign', file, line: 236, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 12 */ { kind: 'assign', file, line: 237, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 13 */ { kind: 'when', file, line: 127, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 14 */ { kind: 'assign', file, line: 128, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 15 */ { kind: 'assign', file, line: 129, column: 5, text: 'active := false', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 130, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 17 */ { kind: 'assign', file, line: 131, column: 5, text: 'address := false', field: 'address' },
+  /* 18 */ { kind: 'assign', file, line: 132, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 19 */ { kind: 'assign', file, line: 133, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 20 */ { kind: 'when', file, line: 134, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 21 */ { kind: 'if', file, line: 139, column: 8, text: 'active' },
+  /* 22 */ { kind: 'assign', file, line: 141, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 23 */ { kind: 'if', file, line: 143, column: 8, text: 'job.name == "address"' },
+  /* 24 */ { kind: 'if', file, line: 147, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 25 */ { kind: 'when', file, line: 150, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 26 */ { kind: 'if', file, line: 153, column: 25, text: 'other.interval > 0 and job.task in { "stop", "demote" } and config.prompt' },
+  /* 27 */ { kind: 'if', file, line: 155, column: 17, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 28 */ { kind: 'assign', file, line: 161, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 29 */ { kind: 'if', file, line: 162, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 30 */ { kind: 'assign', file, line: 162, column: 50, text: 'definition := planned', field: 'definition' },
+  /* 31 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task != "monitor"' },
+  /* 32 */ { kind: 'assign', file, line: 164, column: 7, text: 'died := false', field: 'died' },
+  /* 33 */ { kind: 'assign', file, line: 165, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 34 */ { kind: 'assign', file, line: 187, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 35 */ { kind: 'assign', file, line: 188, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 36 */ { kind: 'assign', file, line: 191, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 37 */ { kind: 'assign', file, line: 192, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 38 */ { kind: 'when', file, line: 204, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 39 */ { kind: 'assign', file, line: 205, column: 5, text: 'fails := true', field: 'fails' },
   /* 40 */ { kind: 'assign', file, line: 240, column: 13, text: 'fails := true', field: 'fails' },
   /* 41 */ { kind: 'when', file, line: 242, column: 10, text: 'active', reason: 'it does not run' },
   /* 42 */ { kind: 'assign', file, line: 244, column: 5, text: 'died := true', field: 'died' },
@@ -751,7 +751,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
     { name: 'planned', shape: { kind: 'text' }, durable: false },
     { name: 'died', shape: { kind: 'bool' }, durable: false },
     { name: 'unconfirmed', shape: { kind: 'int' }, durable: false },
-    { name: 'foundLate', shape: { kind: 'bool' }, durable: false },
+    { name: 'foundDead', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfTrials,
   react: reactOfTrials,
@@ -770,7 +770,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '1b32f8888fde643fb1f33aa2a3bd602122083774b16c63ca2cc9997f84223cd2',
+  hash: 'f32f3978eec749c9425b9990846da07bf61141364088fe5b5f54ad2994191bee',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -985,7 +985,7 @@ export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | An
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '8f9972cd2445f5b090d098e0db023011c63b9b81a8db15905d503be06ce0f521',
+  hash: '2e6cd59abec961a0c480cb10966a7057badaabfae8809e7c8bffeeb7bfa32ec5',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1085,7 +1085,7 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '58f502cb8e105bc46d523314abbedd044cd1314fc9720debe43162035ec0ce68',
+  hash: 'e240c6c3ccca54b0b9d6a2dfcf161ab11356a6f0d78165510d3a5cf52bbae5ef',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

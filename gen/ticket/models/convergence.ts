@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '0bd8c3105f07dbcb471b56bb3e0be95624a7d5d219e3902b28bfd4756722b6ca',
+  hash: '81b8ddb0b25ae975a5e4fa752534a738b004ebda6fe26a4f0882ab377fc10bf4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'c7773143324e41a7b4f0312b4c8f62e5ddace5a6d8620d8398cd1aede86b56b8',
+  hash: 'e7a26f8ffefc81cc27b88b0c0315b9b17db267bcfbe25e2d8f074e035264e948',
   config: settings.fields,
   phases: [],
   state: rules.state,

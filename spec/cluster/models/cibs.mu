@@ -168,3 +168,11 @@ fn preferringB(inout given: Cluster) {
   let location = Location(name: "b", resource: 0, role: 0, rule: rule, score: 100, attribute: None, discovery: "always")
   given.cib.constraints := append(given.cib.constraints, RscLocation(location))
 }
+
+/// The promotable `web` has a monitor for each role.
+fn monitoredByRole(inout given: Cluster) {
+  given.cib.resources[1].operations := [
+    Operation(name: "monitor", interval: 1_000 * role, role: role, values: {}, blocks: [])
+    for role in [3, 4]
+  ]
+}

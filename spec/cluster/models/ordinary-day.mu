@@ -12,7 +12,8 @@ use cluster/outcomes: failed
 use cluster/properties: ActiveOnce
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
-use cluster/models/cibs: monitored, preferringB, promotable, sized, withAddress, withOneInstance
+use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unpromoted, withAddress,
+  withOneInstance
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/dry-run: Forecaster, Preview
 use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Recover, Trials
@@ -90,7 +91,7 @@ model FailureChangedBack of ClusterGuarantees {
   always keepsFailure:
     FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
   sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds, distinct 2_953
+  expect holds, distinct 2_987
 }
 
 /// A stop interrupts the monitor that is about to report a failure.
@@ -102,12 +103,23 @@ model FailsBeforeStop of ClusterGuarantees {
     Console { base: monitored(sized(1)) }
   }
   world {
-    operator Command(wish in { Standby }) at members <= 1
+    operator Command(wish in { Standby, Replace }) at members <= 1
     operator Die at members <= 1
   }
-  always countsFailure: 1.idle and 1.foundLate implies 1.own.failures != []
-  sometimes interrupted: 1.foundLate
-  expect holds, distinct 100
+  always countsFailure: 1.idle and 1.foundDead implies 1.own.failures != []
+  sometimes fails: 1.foundDead
+  expect holds, distinct 188
+}
+
+/// The monitor is cancelled for a demotion, which still waits for the address to stop.
+model FailsBeforeDemotion of FailsBeforeStop {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: monitoredByRole(database(1)) },
+    Trials { prompt: true },
+    Console { base: unpromoted(monitoredByRole(database(1))) }
+  }
+  expect holds, distinct 434
 }
 
 /// `clone-max` is lowered to 1, and the remaining instance moves to the node of the promoted one.

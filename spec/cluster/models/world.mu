@@ -93,7 +93,7 @@ machine Trials {
     misconfigured: bool = false
     /// The agent can reload its parameters.
     reloads: bool = false
-    /// A monitor exits by itself before the stop that interrupts it.
+    /// A monitor exits by itself before the stop or demotion that interrupts it.
     prompt: bool = false
     /// The nodes on which `web` is promoted before the cluster starts.
     primaries: set<Node> = {}
@@ -118,8 +118,8 @@ machine Trials {
     died: bool = false
     /// The number of monitors that must succeed after a recovery, before the cluster has had time to learn of it.
     unconfirmed: int = 0
-    /// An interrupted monitor has found that the resource had died.
-    foundLate: bool = false
+    /// A `prompt` monitor has found that the resource had died.
+    foundDead: bool = false
   }
   timer takes = 1s
 
@@ -150,8 +150,7 @@ machine Trials {
     when job.name == "web" else "it is stuck"
     match doing {
       None => ignore "it is idle"
-      Some(other) => if other.interval > 0 and job.task == "stop" and config.prompt {
-        foundLate := died
+      Some(other) => if other.interval > 0 and job.task in { "stop", "demote" } and config.prompt {
         finish()
       } else if other.interval > 0 and job.task == "stop" {
         emit AgentExited(job: other, ending: AgentResult(status: 1, code: 1, at: 0))
@@ -209,6 +208,7 @@ machine Trials {
   routine finish() {
     when doing is Some(job) else "it was stopped"
     doing := None
+    foundDead := foundDead or config.prompt and not active and job.interval > 0
     let refuses = config.misconfigured and definition == "" and job.task == "start"
     let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
     if failing {

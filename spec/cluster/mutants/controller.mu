@@ -14,8 +14,8 @@ use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
 use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow,
   PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
   ClusterOneFencer, PairFailingNotify
-use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeStop, FailureChangedBack, FencedOnce,
-  FewerInstances, PairFencedOnce, StartedByHand
+use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion, FailsBeforeStop,
+  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, StartedByHand
 use cluster/models/remote: RemoteDiesLeaving
 use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
@@ -173,6 +173,12 @@ mutant ForgetsFailureAfterChangeBack of Executor on FailureChangedBack {
 /// The failure of a monitor is dropped if a stop has cancelled that monitor meanwhile.
 mutant DropsLateFailure of Executor on FailsBeforeStop {
   change `or ending.status == 0 and failed(job, ending)` to ``
+  caught by countsFailure
+}
+
+/// The failure of a cancelled monitor is dropped unless the demotion has begun.
+mutant DropsFailureBeforeDemotion of Controller on FailsBeforeDemotion {
+  change `and awaitsStop(job)` to `and false`
   caught by countsFailure
 }
 
