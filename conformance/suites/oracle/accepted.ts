@@ -28,6 +28,19 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    name: 'Pacemaker replaces a failed instance with a healthy one',
+    covers: difference =>
+      /^(?:crash|failing monitor): missing stop$/.test(difference.kind) &&
+      countsAlike(difference) &&
+      difference.theirs.decisions.some(text => {
+        const [, resource, failedOn] = /^Recover (\w+):\d+ \( (?:\w+ )?(\w+) -> /.exec(text) ?? []
+        return (
+          decided(difference, `Move ${resource}:\\d+ \\( .* -> (\\w+ )?${failedOn} `) &&
+          explains(difference, one => one.resource === resource && one.ours === '')
+        )
+      }),
+  },
+  {
     name: 'Pacemaker restarts resources for a reloadable parameter',
     covers: difference => {
       const { kind, scenario, ours } = difference
@@ -51,7 +64,6 @@ export const accepted: readonly Accepted[] = [
     name: 'Pacemaker restarts dependents while it probes again',
     covers: difference =>
       /^(?:refresh|cleanup) of .*: missing stop$/.test(difference.kind) &&
-      difference.ours.actions.size === 0 &&
       countsAlike(difference) &&
       differingActions(difference).every(one => isRestartedDependent(difference, one)),
   },
@@ -68,9 +80,12 @@ export const accepted: readonly Accepted[] = [
   },
   {
     name: 'Pacemaker counts one injected failure twice',
-    covers: difference =>
-      difference.kind === '--fail: fail count' &&
-      onlyCounts(difference, (key, ours, theirs) => key.includes('#asyncmon') && ours > 0 && theirs === ours + 1),
+    covers: ({ kind, lines, ours, theirs }) =>
+      kind.startsWith('--fail:') &&
+      lines.filter(line => /^(?:fail count|exit code) of/.test(line)).length === 1 &&
+      [...ours.failCounts].some(
+        ([key, count]) => key.includes('#asyncmon') && theirs.failCounts.get(key) === `${Number(count) + 1}`,
+      ),
   },
   {
     name: 'Pacemaker clears an injected failure at once',

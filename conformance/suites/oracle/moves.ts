@@ -55,7 +55,7 @@ export const repairs: Moves = [
 export const others: Moves = [
   [7, subject => ({ steps: [cleanup(subject)] })],
   [5, failingAction],
-  [2, subject => ({ steps: [tamper(subject, 'start by hand', 'start')], undo: [cleanup(subject)] })],
+  [2, subject => ({ steps: startByHand(subject), undo: [cleanup(subject)] })],
   [2, subject => ({ steps: [tamper(subject, 'crash', 'stop')], undo: [cleanup(subject)] })],
   [2, changedValue],
   [5, placement],
@@ -113,7 +113,13 @@ function tamper({ random, primitive }: Subject, kind: string, change: Change): S
 }
 
 function stopByHand(subject: Subject): Move {
-  return { steps: [tamper(subject, 'crash', 'stop')], undo: [tamper(subject, 'start by hand', 'start')] }
+  return { steps: [tamper(subject, 'crash', 'stop')], undo: startByHand(subject) }
+}
+
+/** Never beyond `clone-max`, since the numbering of the instances would decide which one is stopped. */
+function startByHand(subject: Subject): readonly Step[] {
+  const step = tamper(subject, 'start by hand', 'start')
+  return subject.tree.xml.includes('clone-max') ? [] : [step]
 }
 
 function failingMonitor(subject: Subject): Move {
@@ -140,7 +146,8 @@ function cleanup({ random, tree, node }: Subject): Step {
     ...(id === undefined ? [] : ['-r', id]),
     ...where,
     ...(forced ? ['--force'] : []),
-    ...(verb === 'cleanup' && random.chance(0.1) ? ['-n', 'monitor', '-I', '1s'] : []),
+    // Without a resource, Pacemaker clears the fail counts of all operations.
+    ...(verb === 'cleanup' && random.chance(0.1) && named ? ['-n', 'monitor', '-I', '1s'] : []),
   ]
   const kind = words.includes('-n') ? 'cleanup of an operation' : `${verb} of ${named ? 'a resource' : 'all'}`
   return command(kind, 'crm_resource', `--${verb}`, ...words)

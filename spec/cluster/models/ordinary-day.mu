@@ -119,7 +119,10 @@ model FailsBeforeDemotion of FailsBeforeStop {
     Trials { prompt: true },
     Console { base: unpromoted(monitoredByRole(database(1))) }
   }
-  expect holds, distinct 434
+  world {
+    timers early <= 1
+  }
+  expect holds, distinct 1_153
 }
 
 /// `clone-max` is lowered to 1, and the remaining instance moves to the node of the promoted one.

@@ -80,11 +80,8 @@ test('a restart holds a resource stopped until it ends, or the resource is enabl
 })
 
 test('the restart of a clone names a blocked instance, and the others can be restarted one by one', () => {
-  const failedStop = started('ping').replace('"start"', '"stop"').replace('rc-code="0"', 'rc-code="1"')
-  const text = printVerbatim(root)
-  const at = text.lastIndexOf(started('ping'))
-  const blocked = readVerbatim(text.slice(0, at) + failedStop + text.slice(at + started('ping').length), 'cib.xml')
-    .root as Element
+  const text = printVerbatim(root).replace(/(.*)operation="start"(.*?)rc-code="0"/s, '$1operation="stop"$2rc-code="1"')
+  const blocked = readVerbatim(text, 'cib.xml').root as Element
   expect(() => stoppedForRestart(blocked, { resource: 'ping' })).toThrow('ping is blocked on beta after a failure')
   expect(heldByRestart(stoppedForRestart(blocked, { resource: 'ping', node: 'alpha' }))).toEqual(['ping-clone'])
 })
