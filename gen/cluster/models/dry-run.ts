@@ -18,7 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Predicted, PredictedShape, type RoleChange, changesRole } from '../../cluster/disruptions.ts'
+import { type Predicted, PredictedShape, type RoleChange, changesRole } from '../../cluster/dry-runs.ts'
 import {
   type Answer,
   AnswerShape,
@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '19f4ad460522c3768bb26ceafb7fc14cfd36ee1632cbfc060e07ccda107e89d6',
+  hash: 'a84283c723cf5de29882e7d6a9f56f27c557fa8d4784a0ac43067ae1cffc12c8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'e3cce9582c0952cddd660dde64562718d8e3ec68e0718c66beb93f3698322ab1',
+  hash: '7c8895a8b52e40c440776ee31884cac4c246e499d285e293f124f302cedb9252',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '6f61357b87248b5264ca834093e91aeb57bc65023d54cd1caae3bde877d2a14c',
+  hash: '007230856be6dcd9b451bc5af007e7feb884917d13ed11a2d65a980aa8da97f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '06f518173c8708e3d6b824e65170a82a70ff9b02bb5bf23e44b0b6eb66810dd9',
+  hash: 'ea1d5d9db8a7f358c3c2927bb4d898655c30ef1e709f840ef9484ba3ea71f730',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '1acc019f73551579e486eb957ab9363ba047fdd5e2a16df021332644d95c2392',
+  hash: '510ccf169c4e8df1fc30dfa12f05c53a8d17ead9e743e3c89666f57aac11273f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'bd6d053aae17568355eaa979dfbe69f38e90a6ccc4a7b45b78c706df49aad8c9',
+  hash: 'd4221083993585d93b1c44173346dfffcd19a5e634a36cc52cccb400b0148230',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '81b8ddb0b25ae975a5e4fa752534a738b004ebda6fe26a4f0882ab377fc10bf4',
+  hash: '4f6ba4fa57194841dc1112868ee0cd58a08deab67456d3f1c23bd9a05367cfa0',
   config: settings.fields,
   phases: [],
   state: rules.state,

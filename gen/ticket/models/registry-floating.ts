@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'e7a26f8ffefc81cc27b88b0c0315b9b17db267bcfbe25e2d8f074e035264e948',
+  hash: '799a8ebe43b0631697c87c8f5402240ba9c84a69bc7a703df257a11b1466f419',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2,7 +2,8 @@
 /// stopped and started by hand. The models derived from `ClusterGuarantees` (cluster/models/combined-faults) check it under faults.
 
 use cluster/controller: Controller
-use cluster/disruptions: NoNeedlessDisruption, DryRunHolds
+use cluster/disruptions: NoNeedlessDisruption
+use cluster/dry-runs: DryRunHolds
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
@@ -119,9 +120,7 @@ model FailsBeforeDemotion of FailsBeforeStop {
     Trials { prompt: true },
     Console { base: unpromoted(monitoredByRole(database(1))) }
   }
-  world {
-    timers early <= 1
-  }
+  world { timers early <= 1 }
   expect holds, distinct 1_153
 }
 
