@@ -41,6 +41,18 @@ export const accepted: readonly Accepted[] = [
       }),
   },
   {
+    name: 'Pacemaker moves an instance of a cloned group to a node that has one',
+    covers: difference =>
+      countsAlike(difference) &&
+      differingActions(difference).some(
+        ({ resource, host, ours, theirs }) =>
+          ours === '' &&
+          theirs === 'start' &&
+          difference.ours.placement.get(`${resource} on ${host}`) === 'started' &&
+          decided(difference, `Move ${resource}:\\d+ \\( \\w+ -> ${host} `),
+      ),
+  },
+  {
     name: 'Pacemaker restarts resources for a reloadable parameter',
     covers: difference => {
       const { kind, scenario, ours } = difference
@@ -73,10 +85,27 @@ export const accepted: readonly Accepted[] = [
       /^(?:unmanage|resource maintenance): missing (?:stop|demote)$/.test(difference.kind) &&
       difference.ours.actions.size === 0 &&
       countsAlike(difference) &&
-      [
-        ...difference.scenario.constraints,
-        ...difference.scenario.steps.flatMap(one => (one.do === 'command' ? one.words : [])),
-      ].some(xml => /^<rsc_colocation [^>]* rsc="g\d"[^>]* score="-?\d/.test(xml)),
+      colocations(difference).some(xml => / rsc="g\d".* score="-?\d/.test(xml)),
+  },
+  {
+    name: 'Pacemaker applies an optional colocation before a mandatory one',
+    covers: difference =>
+      difference.kind === 'new constraint: extra start' &&
+      countsAlike(difference) &&
+      [/ score="INFINITY"/, / score="-\d/].every(score => colocations(difference).some(xml => score.test(xml))),
+  },
+  {
+    name: 'Pacemaker refuses to move or ban an unmanaged group',
+    covers: ({ kind, scenario, ours, theirs }) => {
+      const step = scenario.steps.at(-1)
+      return (
+        /^(?:move|ban): exit code 0 instead of (?:64|109)$/.test(kind) &&
+        step?.do === 'command' &&
+        /^g\d$/.test(step.words[2] ?? '') &&
+        ours.actions.size + theirs.actions.size === 0 &&
+        /Multiple items|active in [2-9] locations/.test(theirs.exit?.output ?? '')
+      )
+    },
   },
   {
     name: 'Pacemaker counts one injected failure twice',
@@ -200,6 +229,12 @@ function addsRestart(longer: string, shorter: string): boolean {
   return [/ ?stop start/, /demote stop start promote/].some(
     restart => restart.test(longer) && longer.replace(restart, '').trim() === shorter,
   )
+}
+
+/** The XML of the colocations in the CIB, and of those that steps have added. */
+function colocations({ scenario }: Difference): readonly string[] {
+  const added = scenario.steps.flatMap(step => (step.do === 'command' ? step.words : []))
+  return [...scenario.constraints, ...added].filter(xml => xml.startsWith('<rsc_colocation '))
 }
 
 function countsAlike({ lines }: Difference): boolean {

@@ -132,11 +132,13 @@ export function mayColocate(dependent: Tree, primary: Tree): boolean {
 }
 
 export function drawOrder(random: Random, dependent: Tree, primary: Tree, name: string): string {
+  // Only one instance of an interleaved clone could start, and both schedulers would restart its dependents in every transition.
+  const promotes = primary.promotable && random.chance(0.8) && !dependent.xml.includes('"interleave"')
   return element('rsc_order', {
     id: `${name}-${dependent.id}-${primary.id}`,
     first: primary.id,
     then: dependent.id,
-    ...(primary.promotable && random.chance(0.8) && { 'first-action': 'promote', 'then-action': 'start' }),
+    ...(promotes && { 'first-action': 'promote', 'then-action': 'start' }),
     ...(random.chance(0.15) && { kind: 'Optional' }),
   })
 }

@@ -45,7 +45,8 @@ export const holds: Moves = [
 
 /** An operator does these while the cluster is kept from acting, but also at other times. */
 export const repairs: Moves = [
-  [3, ({ primitive }) => parameter(primitive, 'label', 'parameter')],
+  // If Pacemaker's transition is aborted after the demotion, it overlooks the changed parameter, and drops the restart.
+  [3, ({ tree, primitive }) => (tree.promotable ? { steps: [] } : parameter(primitive, 'label', 'parameter'))],
   [2, ({ primitive }) => parameter(primitive, 'level', 'reloadable parameter')],
   [3, stopByHand],
   [3, failingMonitor],
