@@ -148,6 +148,19 @@ export const accepted: readonly Accepted[] = [
       }),
   },
   {
+    name: 'Pacemaker acts on the failure of an unmanaged resource after its cleanup',
+    covers: difference =>
+      difference.kind === 'manage: missing stop' &&
+      difference.scenario.steps.at(-2)?.kind.startsWith('cleanup') === true &&
+      countsAlike(difference) &&
+      differingActions(difference).some(
+        ({ resource, host, ours }) =>
+          ours === 'start' &&
+          ![...difference.theirs.failCounts.keys()].some(key => key.startsWith(`${resource}#`)) &&
+          decided(difference, `Recover ${resource} \\( ${host} `),
+      ),
+  },
+  {
     name: 'Pacemaker demotes an instance whose start has failed',
     covers: difference =>
       differingActions(difference).length > 0 &&

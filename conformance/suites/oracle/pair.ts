@@ -44,6 +44,8 @@ export class Pair {
       if (!proceed()) break
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)
+      // Pacemaker has changed a member's meta-attribute but not its group's, so the configurations differ from now on.
+      if (seen[1].exit?.output.includes('Multiple attributes match')) break
       const settled = seen.every(one => one.report)
       const mismatch = compare(...seen) && compare(...(settled ? await observe(patienceMs) : seen))
       const played = { ...scenario, steps: scenario.steps.slice(0, at) }

@@ -78,14 +78,15 @@ export async function setValue(
 
 /**
  * The resources on which crm_resource changes a meta-attribute, so that no inner value overrides the change. A clone and its resource
- * share one value, which is the clone's unless the resource already has it. In a group, every value that exists is changed.
+ * share one value, which is the clone's unless the resource already has it. A group gets the value itself, and so do the members that have one.
  */
-function metaHolders(root: Element, resource: string, name: string): readonly string[] {
+export function metaHolders(root: Element, resource: string, name: string): readonly string[] {
   const [named, parent] = lineageOf(root, resource)
   const has = (one: Element): boolean => ownValue(one, 'meta_attributes', name) !== undefined
   if (parent && isClone(parent)) return [idOf(has(named) ? named : parent)]
-  const members = membersOf(named)
-  const holders = (isClone(named) ? members.filter(one => one.name === 'primitive') : [...members, named]).filter(has)
+  const members = membersOf(named).filter(has)
+  if (!isClone(named)) return [...members, named].map(idOf)
+  const holders = members.filter(one => one.name === 'primitive')
   return holders.length > 0 ? holders.map(idOf) : [resource]
 }
 

@@ -5,6 +5,7 @@ import { type ToolName, toolNames } from '../protocol/tool-requests.ts'
 import { cib, meta, trial } from '../resources/testing/cib.ts'
 import { ToolError } from './exit.ts'
 import { parseOptions } from './options.ts'
+import { metaHolders } from './resource-values.ts'
 import { fileTarget, runTool } from './run-tool.ts'
 import { select } from './xpath.ts'
 
@@ -19,6 +20,12 @@ function run(line: string, file = text) {
   const [tool, ...args] = line.split(' ') as [ToolName, ...string[]]
   return runTool({ tool, args, instance: 'r' }, fileTarget(file, 0))
 }
+
+test('a meta-attribute of a group is set on the group too if a member has its own', () => {
+  const started = `<primitive id="b" class="ocf" provider="a" type="D">${meta({ 'target-role': 'Started' })}</primitive>`
+  const group = readXml(cib(`<group id="g">${trial('a')}${started}</group>`), 'CIB').root as Element
+  expect(metaHolders(group, 'g', 'target-role')).toEqual(['b', 'g'])
+})
 
 test('any text is a value, however the option is spelled', () => {
   fc.assert(
