@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '60b5462efae119652ffa8662396b53b75f81cbec318b107e40eaca82be48d69a',
+  hash: '81c4577205f3e8a63773d2732aa96219373c69e6d226c9ed2a4166a5f91e0ffa',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

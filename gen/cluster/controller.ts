@@ -3032,7 +3032,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '9d8e0eff4e43bd7fa4315761058ed4680fd7e76df08331a92dd1bacd398cb7f5',
+  hash: 'f81f202882d8dc9f8df5abace5c7f503ab98dcd04006acc76a9c2bfbae446f88',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -806,7 +806,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '93bc070b5cdf9874c5c630d37445e2b1161bccbe2e74eaaa288d18a2370b06fc',
+  hash: '52228066787a67c230d369ff14104e8690547373bdfe1988f20f57c7ab118f58',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'f6e9f9214dc27cde5915fe665bc9a81f4c1b29481853d6477123842a4cbe7b26',
+  hash: 'c59b83e6f51c8d1ef9e57232d2f7d9d268c9f20387ed5f157afdda16bbe14895',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '7f4cd74387dd47afce190fbca68e0201f607c1c394aa736ef53aa28b6ed6c9e1',
+  hash: '4e7202cc524af883426994c21d18cd9cd3e05ea77ee2dd49ab67071349f1cd6b',
   config: settings.fields,
   phases: [],
   state: rules.state,

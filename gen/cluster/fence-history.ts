@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'a1d4ffa0347dce86e0f6aac20bc74730a8bf964aca7d05c99985c215dc551b3b',
+  hash: '25df6dd3356a8fd9b747f4c1f64787525e4bdd533db53d0e788315db00d62545',
   config: settings.fields,
   phases: [],
   state: rules.state,

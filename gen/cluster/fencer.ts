@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '0df27d17c1eeecc554900d000c083c4168831665db83e39da395453bcbe5c942',
+  hash: 'e7a35dd1b6a65f22f74e7d0348e8a335b78ae48dd49e43e5b677dc15b8c491f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

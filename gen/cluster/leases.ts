@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '10e0c7cc03974224452b3119cec3a623404e6d49dae488bcd0232012f388ce7b',
+  hash: '8f4cfa7c61d34466d918271b7e3f30d9de64b8620cf1055df2c80e934c0fec4e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '7eaa52617791925788100b9db56e4f6615df5d0723a4923488915ca4a70c895d',
+  hash: 'ec7e39944822fb961ecd235f2d3728485fd8d0243bf894975d7a170c3977c938',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'da2ae00c96f0d784a5f610561e2375b25b16afa38d13de2c83bd1cff6d550779',
+  hash: '7b25acb7e6bf829e568821ddd4000f9c5ed40397344d477ec68bc97e7c2f8dab',
   config: settings.fields,
   phases: [],
   state: rules.state,

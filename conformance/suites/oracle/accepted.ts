@@ -161,6 +161,16 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    name: 'Pacemaker promotes another instance for a moment',
+    covers: difference =>
+      difference.converged &&
+      explains(
+        difference,
+        ({ resource, ours, theirs }) =>
+          ours === '' && theirs === 'promote demote' && decided(difference, `Recover ${resource}:\\d+ \\( Promoted `),
+      ),
+  },
+  {
     name: 'Pacemaker demotes an instance whose start has failed',
     covers: difference =>
       differingActions(difference).length > 0 &&

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'a84283c723cf5de29882e7d6a9f56f27c557fa8d4784a0ac43067ae1cffc12c8',
+  hash: 'cb7b53e3f21d17d32cac197c2114e2a1be27fb44a1721d30f9a6988847ed76a4',
   config: settings.fields,
   phases: [],
   state: rules.state,

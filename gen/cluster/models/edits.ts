@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '7c8895a8b52e40c440776ee31884cac4c246e499d285e293f124f302cedb9252',
+  hash: '4092316b55cd56835f92ac79736c02eb28e527a96e5564b6289cd8b6d62a1fbc',
   config: settings.fields,
   phases: [],
   state: rules.state,

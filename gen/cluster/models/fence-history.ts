@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ee4d059f7ec0bb13eb0f79a232753f4868cbf74abb2ca3d124db3db83d230aad',
+  hash: '6901b7c9df8dc8c1ffe6b7137ed30404a6406e6a0aed67c6a1a538c7cdf0c0f2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '955a6a8a6d0cb248d7215e6de51ca3091ffc0ebd60c7fd95befc31b2fb6f911b',
+  hash: '501cc133140475e3ea959d0418642ef1f95964ef119bd43cc8e368cbd840b88e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '007230856be6dcd9b451bc5af007e7feb884917d13ed11a2d65a980aa8da97f1',
+  hash: 'f8fde83a81fac2a3369c9a8ad2f097a3bf456044a504e874669aa13571146e24',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -133,7 +133,7 @@ export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: '5f349752c4ea5714ef8d6c1a35e5453701f27f50eec05db3927a6cf6c2b9212e',
+  hash: 'c8049572917050427ffe2717a987ffc0ad7650d133f8a77491724454d6b52c5e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ea1d5d9db8a7f358c3c2927bb4d898655c30ef1e709f840ef9484ba3ea71f730',
+  hash: 'cc07c03a7495f73963cc8aabcb0f2d3f3a3ed2582ec3e5e9884ca4fa36c5508e',
   config: settings.fields,
   phases: [],
   state: rules.state,

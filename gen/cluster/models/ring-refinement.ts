@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '510ccf169c4e8df1fc30dfa12f05c53a8d17ead9e743e3c89666f57aac11273f',
+  hash: '0b82a15127792ad0cb27e42178aec5bf80b4a281926b32f3389a0211b2e9a347',
   config: settings.fields,
   phases: [],
   state: rules.state,

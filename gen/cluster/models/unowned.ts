@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'd4221083993585d93b1c44173346dfffcd19a5e634a36cc52cccb400b0148230',
+  hash: '4c8e770e24a95df3f9da270c5865211fabdc9092cf34f19cd8b9c34aa9105fc7',
   config: settings.fields,
   phases: [],
   state: rules.state,

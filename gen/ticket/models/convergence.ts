@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '4f6ba4fa57194841dc1112868ee0cd58a08deab67456d3f1c23bd9a05367cfa0',
+  hash: 'cccbbeef1539e59698743ae02f7adfe2929357a726612b4bd709d13eb2027b07',
   config: settings.fields,
   phases: [],
   state: rules.state,

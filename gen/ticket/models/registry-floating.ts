@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '799a8ebe43b0631697c87c8f5402240ba9c84a69bc7a703df257a11b1466f419',
+  hash: '8322398f5ce37d1b83ce35e8882cb1929b1532624332c6af6a2f3f6c3d5b0e82',
   config: settings.fields,
   phases: [],
   state: rules.state,
