@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f3947e44373a03481edf29f795d56a2fe7248f091af14d9c6385116f1aad7f94',
+  hash: '387f7e70249650fe252261b777b862ad124a8ce23b4647b450108c9c3f450bc4',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

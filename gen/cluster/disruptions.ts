@@ -806,7 +806,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '828be43af23a5d3ea733a022c6cd56916c27958e84caba667acf6631a805d3f5',
+  hash: '549731844106369de3016476798707c8587e6e8655f57d1b241e3d3aabc9c299',
   config: settings.fields,
   phases: [],
   state: rules.state,

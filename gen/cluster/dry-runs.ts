@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '33947f7a0ca6da9cb1e3592529b246cc4b6767e8c48ba74569991dfa51e36318',
+  hash: 'ae19974c7e340aefc3bcefaddecb76b757c328d7dbd6f922725b8d2037f970e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '3f7d426ae77564dae88f5b1e7f68571ded1b35de5fe972831a0f6c2cf1d35411',
+  hash: 'a1ab71c1d3022c690367a7a65e2658c08327eaeb6f9d32d45b326ebdbdc95b79',
   config: settings.fields,
   phases: [],
   state: rules.state,

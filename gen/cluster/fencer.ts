@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '06564273e78afbf22a13d7414cf3ddcba774d953007941093a8f6f34e954b0b8',
+  hash: 'cde087f8f63323de410a3b3225b0c64a3dde99f9fe6dca6bf5a85e6ebf0748e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2b571ad48e04d73c37a555c5195be79d827e618b6243e89e88884a330fc9db06',
+  hash: '8938169a1d04d19f8ac72fea85f64b84a3d1fa8f3d97f76e60edcdf6f714e533',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '03c001d6aaa2f2785a81589149d681116a717ada891bcaf116a2eeb12e29d1e7',
+  hash: 'c22eb03a1de2b80e738b8fe04e12ab6c3a006847966e93c46abd0816c4cce8ad',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'cea309c423190e1f31352117937bdb7bfe6a689c06969b966d084d28945a2f79',
+  hash: '4f11947436cda07bce867ce89aa5b1000479e56b19e2a76514f157c57d9a671d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '4f29457709b36dbd7086858567cb3a7adb995a3e99d3c0bc907b8120f2fc5973',
+  hash: '134e2e8ba60506a078e27deb2031e3076d23d2ee846d85a330f650ac23856796',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'e80d5615552166ad5df24b4a7992f33cdc4ad460a7e37402e835676044030c39',
+  hash: 'd6ca683fc1ed590ecb80eac74b5aeaf8c9b3b0c94fc7258460d8b211445597af',
   config: settings.fields,
   phases: [],
   state: rules.state,

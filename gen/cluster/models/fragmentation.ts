@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'd916c4824b8abf53a685d7ef42b61633af2f2052012fa25ad0e6793ed1909495',
+  hash: '153b8ad68d786778794e462f067370f5006d47f119e6860a3674e979c030e352',
   config: settings.fields,
   phases: [],
   state: rules.state,

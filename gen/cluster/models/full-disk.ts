@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '267d1a9f4c3473b64580830f0c998d7c89a39b7d441339333c72ca0afa24b7a8',
+  hash: '7cd23cff7e7e335800abd645c909b0b3dad9c3ace772c74a7d926f0b48233338',
   config: settings.fields,
   phases: [],
   state: rules.state,

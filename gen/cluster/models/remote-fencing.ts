@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'f6a0207d60056faca936b205879db38a50054900f9c5fbd672ebe54d6a81a504',
+  hash: '3084fae57bf05cc9c1c3e7d198ebeeb47b599b94eaacf947d1f7e374afa7efbf',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '4406fb2ddbbc7c8d3afcab5973f24ddc4ac0c277607bca7369d43652e980f7b7',
+  hash: 'cb00a58ba725de2299162d2037c575441d23c231a3e405bb336091856e67c2aa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'cb2f394b21b4a7e87afa41d077f021cf43d34033e48f30e75a11589d7e8720a3',
+  hash: 'b650af31a939571bb8a148b366a88629975ba256ea5de9516b920ae67c26604d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '24e1a7ac7d351b8376d9d7c99008073820fcbaac815dbba655be75b8449e5e33',
+  hash: 'df9853391687b014df247584bbf8d0a0a42bc55c488a76ffb6ca8a399a3c1ba4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'e99e9ecaf2e9229cd4f8e31291dbe61337c451d71342f979c1bfa026cec91d11',
+  hash: '3ac57717600a4e1c6344ad1d63320b949833c19c424fd546f4e4ca6370ec23f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -19,7 +19,7 @@ use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, promotingAfterProbes, runScheduler, fencingIn, hostOf, isUnblocked, readySteps,
-  unabortable, withoutDoubtfulStarts
+  stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
@@ -198,6 +198,7 @@ part of Controller {
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
     if handsOver(transition.work, steps) { partial := true }
+    if stopsSurplusInstance(transition) { partial := true }
     match place() {
       None => {
         barred := { r.name for r in cib.resources }
