@@ -1,4 +1,5 @@
 import path from 'node:path'
+import type { Exit } from '../../lab/command.ts'
 import { compare, type Mismatch } from './compare.ts'
 import { musterDriver, pacemakerDriver } from './driver.ts'
 import { loading, parameterChangedBy, type Scenario } from './scenario.ts'
@@ -44,8 +45,7 @@ export class Pair {
       if (!proceed()) break
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)
-      // Pacemaker has changed a member's meta-attribute but not its group's, so the configurations differ from now on.
-      if (seen[1].exit?.output.includes('Multiple attributes match')) break
+      if (isHalfDone(seen[1].exit)) break
       const settled = seen.every(one => one.report)
       const mismatch = compare(...seen) && compare(...(settled ? await observe(patienceMs) : seen))
       const played = { ...scenario, steps: scenario.steps.slice(0, at) }
@@ -72,4 +72,11 @@ export class Pair {
     await Promise.all(this.#sides.map(side => side.start()))
     return this.#sides
   }
+}
+
+/** Whether Pacemaker's tool was killed, or has changed a member's meta-attribute but not its group's. The configurations may then differ. */
+function isHalfDone(exit: Exit | undefined): boolean {
+  return (
+    exit !== undefined && ((!exit.ok && exit.code === undefined) || exit.output.includes('Multiple attributes match'))
+  )
 }
