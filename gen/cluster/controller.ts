@@ -226,6 +226,7 @@ import {
   withBegun,
   withoutStep,
 } from '../cluster/progress.ts'
+import { isRecheckDue } from '../cluster/recheck.ts'
 import { comparisonsDue } from '../cluster/reload.ts'
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
@@ -329,7 +330,7 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:66)
+ * (spec/cluster/controller.mu:67)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -742,22 +743,22 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:181 */
+/** spec/cluster/controller.mu:182 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:182 */
+/** spec/cluster/controller.mu:183 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(158, probes)
+  state.inherited = x.wrote(159, probes)
 }
 
-/** spec/cluster/controller.mu:183 */
+/** spec/cluster/controller.mu:184 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(159, alter(state.replica, { cluster }))
+  state.replica = x.wrote(160, alter(state.replica, { cluster }))
 }
 
 /**
@@ -767,15 +768,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(160, emptySet<NodeId>())
+  state.members = x.wrote(161, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(161, installed)
-  state.members = x.wrote(162, all)
+  state.ring = x.wrote(162, installed)
+  state.members = x.wrote(163, all)
 }
 
 /**
@@ -786,11 +787,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    163,
+    164,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(164, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(165, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -803,9 +804,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(165, now !== state.quorate)) return x.refuse(165) // the value is unchanged
-  state.quorate = x.wrote(166, now)
-  if (x.asked(167, has(keysOf(state.reports), self))) {
+  if (!x.asked(166, now !== state.quorate)) return x.refuse(166) // the value is unchanged
+  state.quorate = x.wrote(167, now)
+  if (x.asked(168, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -815,27 +816,27 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    168,
+    169,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(168)
+  )) return x.refuse(169)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:188)
+ * (spec/cluster/controller.mu:189)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(169, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(170, put(state.reports, from2, report))
-        if (x.asked(171, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(170, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(171, put(state.reports, from2, report))
+        if (x.asked(172, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(172, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(173, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -843,31 +844,31 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(173, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(174, union(state.doubts, resources))
+      if (x.asked(174, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(175, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(175, has(keysOf(state.reports), from2))) {
+      if (x.asked(176, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          176,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '196:53'), { quorate: now })),
+          177,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '197:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(177, has(keysOf(state.reports), from2))) {
+      if (x.asked(178, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          178,
+          179,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '197:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '198:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '198:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '199:9').own, job, ending),
             }),
           ),
         )
@@ -876,18 +877,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(179, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(180, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          180,
+          181,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '203:9'), {
+            alter(valueAt(state.reports, from2, '204:9'), {
               absences: put(
-                valueAt(state.reports, from2, '203:9').absences,
+                valueAt(state.reports, from2, '204:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '203:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '204:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -895,23 +896,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(181, from2 === self)) {
-          state.fenced = x.wrote(182, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(182, from2 === self)) {
+          state.fenced = x.wrote(183, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(183, same(theirs3, state.ring))) {
+      if (x.asked(184, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(184, same(theirs4, state.ring))) {
-        if (x.asked(185, fencer === self)) {
+      if (x.asked(185, same(theirs4, state.ring))) {
+        if (x.asked(186, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -919,7 +920,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(186, has(keysOf(state.reports), from2))) {
+      if (x.asked(187, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -938,7 +939,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:217)
+ * (spec/cluster/controller.mu:218)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -950,14 +951,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(187, done2)) {
+      if (x.asked(188, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(188, done3)) {
+      if (x.asked(189, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -969,10 +970,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(189, has(keysOf(state.reports), from2))) {
+      if (x.asked(190, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          190,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '224:9'), { quorate: now })),
+          191,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '225:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -980,15 +981,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(191, same(theirs, state.ring))) {
+      if (x.asked(192, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(192, same(theirs2, state.ring))) {
-        if (x.asked(193, fencer === self)) {
+      if (x.asked(193, same(theirs2, state.ring))) {
+        if (x.asked(194, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -996,27 +997,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(194, has(keysOf(state.reports), from2))) {
+      if (x.asked(195, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
+      if (x.asked(196, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+        abortTransition(x, 'time has advanced')
+      }
       state.replica = x.wrote(
-        195,
+        197,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(196, size(state.index.flying) === 0)) {
-        abortTransition(x, 'time has advanced, so failures may have expired')
-      }
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(197, false)
-      state.fresh = x.wrote(198, false)
+      state.waits = x.wrote(198, false)
+      state.fresh = x.wrote(199, false)
       break matched
     }
     {
@@ -1035,12 +1036,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    199,
+    200,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(199)
-  state.own = x.wrote(200, afterResult(x, state.own, job, ending))
+  )) return x.refuse(200)
+  state.own = x.wrote(201, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1050,46 +1051,46 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(201, done2 && action !== 'on')) {
-    state.fenced = x.wrote(202, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(202, done2 && action !== 'on')) {
+    state.fenced = x.wrote(203, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(203, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(204, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(204, has(state.rebooting, node) && has(state.members, node))) return x.refuse(204)
+  if (!x.asked(205, has(state.rebooting, node) && has(state.members, node))) return x.refuse(205)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(205, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(206, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(206, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(207, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:257)
+ * (spec/cluster/controller.mu:260)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(207, size(state.members) !== 0 && self === min(state.members, '258:36'))) return x.refuse(207)
+  if (!x.asked(208, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(208)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:261 */
+/** spec/cluster/controller.mu:264 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1109,7 +1110,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(208, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(209, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1120,14 +1121,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(209, !has(online(x), node2))) {
+      if (x.asked(210, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(210, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(211, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1147,58 +1148,58 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(211, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(212, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:74 */
+/** spec/cluster/controller/requests.mu:75 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(212, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(213, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    213,
+    214,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(214, state.phase === 'Acting')) {
+  if (x.asked(215, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:80 */
+/** spec/cluster/controller/requests.mu:81 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(215, !same(written, state.attributes))) return x.refuse(215) // nothing has changed
-  state.attributes = x.wrote(216, written)
+  if (!x.asked(216, !same(written, state.attributes))) return x.refuse(216) // nothing has changed
+  state.attributes = x.wrote(217, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(217, state.phase === 'Acting')) {
+  if (x.asked(218, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:87 */
+/** spec/cluster/controller/requests.mu:88 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(218, state.phase === 'Acting')) return x.refuse(218)
+  if (!x.asked(219, state.phase === 'Acting')) return x.refuse(219)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:92:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        219,
+        220,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -1225,7 +1226,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    220,
+    221,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1246,9 +1247,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(221, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(222, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(222, true)
+  state.held = x.wrote(223, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1259,10 +1260,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(223, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(223)
+  if (!x.asked(224, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(224)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    224,
+    225,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1278,7 +1279,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      225,
+      226,
       hostOf(
         valueAt(
           state.steps,
@@ -1291,7 +1292,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(226, true)
+  state.held = x.wrote(227, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1302,11 +1303,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    227,
+    228,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    228,
+    229,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1330,19 +1331,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(229, state.held || !same(without2, state.unheard))) return x.refuse(229)
-  if (x.asked(230, !same(without2, state.unheard))) {
+  if (!x.asked(230, state.held || !same(without2, state.unheard))) return x.refuse(230)
+  if (x.asked(231, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(231, false)
-  state.unheard = x.wrote(232, without2)
+  state.held = x.wrote(232, false)
+  state.unheard = x.wrote(233, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(233, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(233) // the request is not a shutdown
+  if (!x.asked(234, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(234) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1355,7 +1356,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(234, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(235, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1368,7 +1369,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(235, id === shutdownBarrierId)) return x.refuse(235) // the answer is for the runtime
+  if (!x.asked(236, id === shutdownBarrierId)) return x.refuse(236) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1580,7 +1581,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:248) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:251) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1591,8 +1592,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '249:56'), now),
-            '249:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '252:56'), now),
+            '252:5',
           ),
         }),
       }),
@@ -1802,15 +1803,18 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
     state.own = x.wrote(53, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
-    setHostHistory(x, h, afterCleanup(hostHistory(x, h), cleanup, names))
+    const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
+    if (x.asked(54, !same(cleaned, hostHistory(x, h)))) {
+      abortTransition(x, 'a resource was cleaned up')
+    }
+    setHostHistory(x, h, cleaned)
     commandSatellite(x, h, ApplyCleanup$({ kind: 'ApplyCleanup', cleanup, names }))
   }
-  abortTransition(x, 'a resource was cleaned up')
 }
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:58)
+ * (spec/cluster/controller/requests.mu:59)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -1821,13 +1825,13 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:68)
+ * (spec/cluster/controller/requests.mu:69)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(54, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(55, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    55,
+    56,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -1837,12 +1841,12 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:103)
+ * (spec/cluster/controller/requests.mu:104)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(56, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(57, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(57, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(58, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1851,54 +1855,54 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(58, has(keysOf(before2.hosts), n))) {
+    if (x.asked(59, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:115:36'),
-        'spec/cluster/controller/requests.mu:115:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:116:36'),
+        'spec/cluster/controller/requests.mu:116:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:117:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:118:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:116:9',
+          'spec/cluster/controller/requests.mu:117:9',
         ),
       })
-    } else if (x.asked(59, has(keysOf(state.reports), n))) {
+    } else if (x.asked(60, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:121:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:121:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:122:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:122:48').own,
           ),
-          'spec/cluster/controller/requests.mu:121:9',
+          'spec/cluster/controller/requests.mu:122:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(60, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(61, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      61,
+      62,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:126:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:127:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(62, indexOf(state.steps))
+    state.index = x.wrote(63, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(63, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.replica = x.wrote(64, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
 /**
@@ -1909,13 +1913,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(64, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(65, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    65,
+    66,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(66, true)
+  state.held = x.wrote(67, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -1933,7 +1937,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(67, has(state.remotes, host))) {
+  if (x.asked(68, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -1950,14 +1954,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(68, node === self)) {
+    if (x.asked(69, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(69, node === self)) return // another node shuts down
-    state.own = x.wrote(70, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(70, node === self)) return // another node shuts down
+    state.own = x.wrote(71, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -1968,7 +1972,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(71, true)
+  state.stale = x.wrote(72, true)
 }
 
 /**
@@ -1978,7 +1982,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    72,
+    73,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:36:28'),
@@ -1986,11 +1990,11 @@ function afterEvent(x: ControllerWork): void {
     }),
   )
   advance(x)
-  if (x.asked(73, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(74, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(74, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(75, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2010,27 +2014,27 @@ function afterEvent(x: ControllerWork): void {
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(75, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(76, state.stale)) {
+  if (!x.asked(76, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(77, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(77, !state.held)) return // satellites have yet to report
-  if (x.asked(78, state.stale && !underWay(x))) {
+  if (!x.asked(78, !state.held)) return // satellites have yet to report
+  if (x.asked(79, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(79, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
+  if (x.asked(80, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
     computeTransition(x)
   }
-  if (x.asked(80, state.stale)) {
-    state.due = x.wrote(81, emptySet<number>())
-    state.backlog = x.wrote(82, emptyMap<number, List<number>>())
+  if (x.asked(81, state.stale)) {
+    state.due = x.wrote(82, emptySet<number>())
+    state.backlog = x.wrote(83, emptyMap<number, List<number>>())
   }
-  if (!x.asked(83, !state.stale)) return // actions are in flight
+  if (!x.asked(84, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn = 0; x.asked(84, size(next) !== 0); turn++) {
+  for (let turn = 0; x.asked(85, size(next) !== 0); turn++) {
     round(turn, 100000, 'spec/cluster/controller/transition.mu:67:5')
     for (const id of next.items) {
       admit(x, id)
@@ -2062,9 +2066,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(85, emptySet<number>())
+  state.due = x.wrote(86, emptySet<number>())
   if (x.asked(
-    86,
+    87,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -2082,8 +2086,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:98:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(87, isFull(x, h))) {
-        state.backlog = x.wrote(88, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(88, isFull(x, h))) {
+        state.backlog = x.wrote(89, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2099,10 +2103,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:107:54'))
-  for (let turn = 0; x.asked(89, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(90, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:107:5')
     if (x.asked(
-      90,
+      91,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:10')) &&
         !valueAt(
           state.steps,
@@ -2115,7 +2119,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    91,
+    92,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -2126,12 +2130,12 @@ function refill(x: ControllerWork, host: number): void {
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(92, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(93, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      93,
+      94,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:119:39')),
     )
-    state.steps = x.wrote(94, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(95, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -2140,7 +2144,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:132)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(95, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(96, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:133:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -2173,8 +2177,8 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(96, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(97, requests)
+  if (!x.asked(97, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(98, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2190,64 +2194,64 @@ function computeTransition(x: ControllerWork): void {
   const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
-  state.stale = x.wrote(98, false)
+  state.stale = x.wrote(99, false)
   const assumed = assumingPromoted(cib)
   const transition = runScheduler(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-  state.steps = x.wrote(99, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
-  if (x.asked(100, state.waits)) {
-    state.steps = x.wrote(101, withoutStartupFencing(state.steps, cib))
+  state.steps = x.wrote(100, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
+  if (x.asked(101, state.waits)) {
+    state.steps = x.wrote(102, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(102, size(away) !== 0)) {
-    state.steps = x.wrote(103, independentOf(state.steps, transition.work, away))
+  if (x.asked(103, size(away) !== 0)) {
+    state.steps = x.wrote(104, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(104, !urgent)) {
-    state.steps = x.wrote(105, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(105, !urgent)) {
+    state.steps = x.wrote(106, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(106, urgent || size(state.steps) < count)
+  state.partial = x.wrote(107, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s => s.action)),
     setOf<number>(pairs(state.steps).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
   )
-  if (x.asked(107, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(108, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(108, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(109, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(109, !state.partial)) {
-    state.steps = x.wrote(110, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(110, !state.partial)) {
+    state.steps = x.wrote(111, withReprobes(state.steps, transition.work, state.doubted))
   }
-  state.exposed = x.wrote(111, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(112, indexOf(state.steps))
-  state.due = x.wrote(113, keysOf(state.steps))
-  state.backlog = x.wrote(114, emptyMap<number, List<number>>())
-  state.routes = x.wrote(115, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(116, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(112, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(113, indexOf(state.steps))
+  state.due = x.wrote(114, keysOf(state.steps))
+  state.backlog = x.wrote(115, emptyMap<number, List<number>>())
+  state.routes = x.wrote(116, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(117, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    117,
+    118,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(118, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(119, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:198:10') && !done2)) {
+    state.vacant = x.wrote(119, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(120, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:198:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(120, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(121, true)
+  if (x.asked(121, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(122, true)
   }
-  if (x.asked(122, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(123, true)
+  if (x.asked(123, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(124, true)
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(124, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(125, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(125, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(126, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(126, barredOn(transition.work, h))
+    state.barred = x.wrote(127, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
 }
@@ -2264,16 +2268,16 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:240:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(127, has(state.remotes, h))) {
+  if (x.asked(128, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(128, route !== null)) {
-    state.doubted = x.wrote(129, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(129, route !== null)) {
+    state.doubted = x.wrote(130, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(130, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(131, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        131,
+        132,
         put(
           state.reports,
           n,
@@ -2284,9 +2288,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(132, h === place(x))) return // another node runs it
-  state.own = x.wrote(133, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(134, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(133, h === place(x))) return // another node runs it
+  state.own = x.wrote(134, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(135, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -2306,19 +2310,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:263:59'))
         : false,
   )
-  if (x.asked(135, hostOf(step) === null || unreachable)) {
+  if (x.asked(136, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(136, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(137, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      137,
+      138,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:270:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(138, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(139, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2331,20 +2335,20 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(139, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(140, withoutMonitor(state.own, job2))
+      if (!x.asked(140, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(141, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(141, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(142, true)
+      if (x.asked(142, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(143, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(143, h3 === place(x))) {
-        state.own = x.wrote(144, withFailuresCleared(state.own, name2))
+      if (x.asked(144, h3 === place(x))) {
+        state.own = x.wrote(145, withFailuresCleared(state.own, name2))
       }
       break matched
     }
@@ -2352,18 +2356,18 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(145, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(146, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(146, h4 === place(x))) {
-        state.own = x.wrote(147, withoutHistory(state.own, name3))
+      if (x.asked(147, h4 === place(x))) {
+        state.own = x.wrote(148, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(148, state.exposed)) {
-        if (x.asked(149, h5 === place(x))) {
+      if (x.asked(149, state.exposed)) {
+        if (x.asked(150, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2373,7 +2377,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        150,
+        151,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -2388,8 +2392,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(151, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(152, true)
+      if (!x.asked(152, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(153, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2409,18 +2413,18 @@ function fire(x: ControllerWork, id: number): void {
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(153, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(154, true)
+  if (x.asked(154, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(155, true)
   }
   // no monitor is pending
-  if (!x.asked(155, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(156, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(156, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(157, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(157, true)
+          state.partial = x.wrote(158, true)
           break matched
         }
       }
@@ -2431,19 +2435,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:162) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:163) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:164) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:165) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:166)
+ * (spec/cluster/controller.mu:167)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -2455,17 +2459,17 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:175) */
+/** The cluster properties. (spec/cluster/controller.mu:176) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:177) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:178) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:179 */
+/** spec/cluster/controller.mu:180 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -2484,9 +2488,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:246) */
+/** A host's history in the replica. (spec/cluster/controller.mu:249) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '246:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '249:58'))
 }
 
 /**
@@ -2687,7 +2691,7 @@ const sites: readonly Site[] = [
   /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
   /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
   /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 27 */ { kind: 'assign', file, line: 249, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 27 */ { kind: 'assign', file, line: 252, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
   /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 20, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 24, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
@@ -2714,188 +2718,189 @@ const sites: readonly Site[] = [
   /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
   /* 52 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 49, column: 8, text: 'self in nodes' },
   /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 49, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 54 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 70, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 105, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 114, column: 10, text: 'n in keys(before.hosts)' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 120, column: 17, text: 'n in keys(reports)' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 125, column: 8, text: 'given.hosts != before.hosts' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 127, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 64 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 69 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
-  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 84 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 87 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 89 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
-  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 181, column: 8, text: 'awaitingNodes' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 182, column: 8, text: 'away != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'not urgent' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'doubted != {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 188, column: 8, text: 'not partial' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 198, column: 10, text: 'vacant[ticket] and not done' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 44, text: 'partial := true', field: 'partial' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 43, text: 'partial := true', field: 'partial' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 205, column: 12, text: 'remotes != {}' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'h in remotes' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'route != None' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 252, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 268, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 284, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 284, column: 74, text: 'partial := true', field: 'partial' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 287, column: 12, text: 'Some(h) == place()' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 287, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 12, text: 'Some(h) == place()' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 148 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 299, column: 29, text: 'exposed' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 43, text: 'Some(h) == place()' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 306, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 9, text: 'released := true', field: 'released' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 42, text: 'partial := true', field: 'partial' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 156 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 9, text: 'partial := true', field: 'partial' },
-  /* 158 */ { kind: 'assign', file, line: 182, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 159 */ { kind: 'assign', file, line: 183, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 169 */ { kind: 'where', file, line: 190, column: 41, text: 'theirs == ring and from in members' },
-  /* 170 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 171 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 172 */ { kind: 'if', file, line: 193, column: 12, text: 'members subset keys(reports)' },
-  /* 173 */ { kind: 'where', file, line: 195, column: 40, text: 'theirs == ring' },
-  /* 174 */ { kind: 'assign', file, line: 195, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 175 */ { kind: 'where', file, line: 196, column: 28, text: 'from in keys(reports)' },
-  /* 176 */ { kind: 'assign', file, line: 196, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 177 */ { kind: 'where', file, line: 197, column: 42, text: 'from in keys(reports)' },
-  /* 178 */ { kind: 'assign', file, line: 197, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 179 */ { kind: 'where', file, line: 202, column: 35, text: 'done and from in keys(reports)' },
-  /* 180 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 181 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self' },
-  /* 182 */ { kind: 'assign', file, line: 204, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 183 */ { kind: 'where', file, line: 206, column: 42, text: 'theirs == ring' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 55 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 105, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 106, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'n in keys(before.hosts)' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 121, column: 17, text: 'n in keys(reports)' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 8, text: 'given.hosts != before.hosts' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 127, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 128, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 131, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 85 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 88 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 90 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
+  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 181, column: 8, text: 'awaitingNodes' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 182, column: 8, text: 'away != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'not urgent' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'doubted != {}' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 188, column: 8, text: 'not partial' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 198, column: 10, text: 'vacant[ticket] and not done' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 44, text: 'partial := true', field: 'partial' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 43, text: 'partial := true', field: 'partial' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 205, column: 12, text: 'remotes != {}' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'h in remotes' },
+  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'route != None' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 252, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 268, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 284, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 284, column: 74, text: 'partial := true', field: 'partial' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 287, column: 12, text: 'Some(h) == place()' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 287, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 12, text: 'Some(h) == place()' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 149 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 299, column: 29, text: 'exposed' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 43, text: 'Some(h) == place()' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 306, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 9, text: 'released := true', field: 'released' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 42, text: 'partial := true', field: 'partial' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 157 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 9, text: 'partial := true', field: 'partial' },
+  /* 159 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 160 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 170 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
+  /* 171 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 172 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 173 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
+  /* 174 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
+  /* 175 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 176 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
+  /* 177 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 178 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
+  /* 179 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 180 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
+  /* 181 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 182 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
+  /* 183 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
   /* 184 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 185 */ { kind: 'if', file, line: 207, column: 63, text: 'fencer == self' },
-  /* 186 */ { kind: 'where', file, line: 210, column: 30, text: 'from in keys(reports)' },
-  /* 187 */ { kind: 'where', file, line: 220, column: 35, text: 'done' },
-  /* 188 */ { kind: 'where', file, line: 221, column: 34, text: 'done' },
-  /* 189 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
-  /* 190 */ { kind: 'assign', file, line: 224, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 191 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
+  /* 185 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
+  /* 186 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
+  /* 187 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
+  /* 188 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
+  /* 189 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
+  /* 190 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
+  /* 191 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
   /* 192 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 193 */ { kind: 'if', file, line: 228, column: 63, text: 'fencer == self' },
-  /* 194 */ { kind: 'where', file, line: 231, column: 30, text: 'from in keys(reports)' },
-  /* 195 */ { kind: 'assign', file, line: 233, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 196 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {}' },
-  /* 197 */ { kind: 'assign', file, line: 237, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 198 */ { kind: 'assign', file, line: 238, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 207 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 208 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 209 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 210 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 75, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 76, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'phase == Acting' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 81, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 82, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'phase == Acting' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 193 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
+  /* 194 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
+  /* 195 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
+  /* 196 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 197 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 198 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 199 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 208 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 209 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 210 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 211 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
+  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2978,7 +2983,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:68 */
+/** spec/cluster/controller.mu:69 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3033,7 +3038,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'f37f7aa2c5a670ac894f6ed61f0500b611db911a2019eb628b55c5e52d48069f',
+  hash: 'f1339fbaef49e0ad2cf5de9fbf8be6ea4a30fc152981b8cb786f9d37a41609a6',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

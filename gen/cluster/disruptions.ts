@@ -83,7 +83,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  *
  * - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
  * fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
- * - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
+ * - A call of a device is repeated if a third node joins meanwhile or before the target is back, because the target may have worked with that node.
  * It is also repeated if the target rejoins meanwhile and the cluster uses unfencing, which may have undone the call.
  * - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
  * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
@@ -562,25 +562,28 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
       ),
     )
   }
-  state.peers = x.wrote(6, put(state.peers, node, members))
-  state.rings = x.wrote(7, put(state.rings, node, ring.seq))
-  state.reviews = x.wrote(8, dropKeys(state.reviews, setOf<NodeId>([node])))
+  if (x.asked(6, size(joined) !== 0)) {
+    suspect(x, without(state.rebooted, members))
+  }
+  state.peers = x.wrote(7, put(state.peers, node, members))
+  state.rings = x.wrote(8, put(state.rings, node, ring.seq))
+  state.reviews = x.wrote(9, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:215) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:216) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.rings = x.wrote(9, dropKeys(state.rings, setOf<NodeId>([node])))
-  state.peers = x.wrote(10, dropKeys(state.peers, setOf<NodeId>([node])))
-  state.reviews = x.wrote(11, dropKeys(state.reviews, setOf<NodeId>([node])))
-  state.calls = x.wrote(12, dropKeys(state.calls, setOf<NodeId>([node])))
+  state.rings = x.wrote(10, dropKeys(state.rings, setOf<NodeId>([node])))
+  state.peers = x.wrote(11, dropKeys(state.peers, setOf<NodeId>([node])))
+  state.reviews = x.wrote(12, dropKeys(state.reviews, setOf<NodeId>([node])))
+  state.calls = x.wrote(13, dropKeys(state.calls, setOf<NodeId>([node])))
   suspect(x, without(state.rebooted, setOf<NodeId>([node])))
 }
 
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:225)
+ * (spec/cluster/disruptions.mu:226)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -590,7 +593,7 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
     ).map(([n, r]) => r),
   )
   state.reviews = x.wrote(
-    13,
+    14,
     put(
       state.reviews,
       node,
@@ -613,33 +616,33 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '235:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '236:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:237 */
+/** spec/cluster/disruptions.mu:238 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  if (!x.asked(14, disruptionBy(node, job) !== null)) return x.refuse(14) // the action interrupts nothing
+  if (!x.asked(15, disruptionBy(node, job) !== null)) return x.refuse(15) // the action interrupts nothing
   const action = disruptionBy(node, job)
   if (action !== null) {
-    if (!x.asked(15, has(state.reviews, node))) return x.refuse(15) // the action interrupts nothing
-    if (!x.asked(16, get(state.truth, node) !== null)) return x.refuse(16) // nothing is known to run on the machine
+    if (!x.asked(16, has(state.reviews, node))) return x.refuse(16) // the action interrupts nothing
+    if (!x.asked(17, get(state.truth, node) !== null)) return x.refuse(17) // nothing is known to run on the machine
     const conditions = get(state.truth, node)
     if (conditions !== null) {
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(17, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '243:57').needless, action))
+      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '244:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:250 */
+/** spec/cluster/disruptions.mu:251 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
   state.calls = x.wrote(
-    18,
+    19,
     mapValues(
       state.calls,
       targets => merge(
@@ -650,44 +653,44 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:254 */
+/** spec/cluster/disruptions.mu:255 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.suspects = x.wrote(19, emptySet<NodeId>())
-  state.rebooted = x.wrote(20, emptySet<NodeId>())
+  state.suspects = x.wrote(20, emptySet<NodeId>())
+  state.rebooted = x.wrote(21, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:258 */
+/** spec/cluster/disruptions.mu:259 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:259 */
+/** spec/cluster/disruptions.mu:260 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
-    21,
+    22,
     request.action === 'on'
       ? union(state.unfencing, setOf<NodeId>([target]))
       : without(state.unfencing, setOf<NodeId>([target])),
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:263) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:264) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  if (!x.asked(22, !has(state.unfencing, target))) return x.refuse(22) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '265:49').rightlyFenced, target)
-  x.assert(23, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
-  x.assert(24, 'fencedOnce', rightly || !has(state.rebooted, target))
+  if (!x.asked(23, !has(state.unfencing, target))) return x.refuse(23) // unfencing disturbs nothing
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '266:49').rightlyFenced, target)
+  x.assert(24, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
+  x.assert(25, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:269 */
+/** spec/cluster/disruptions.mu:270 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
-  if (x.asked(25, action === 'reboot')) {
+  if (x.asked(26, action === 'reboot')) {
     state.calls = x.wrote(
-      26,
+      27,
       put(
         state.calls,
         node,
@@ -697,19 +700,19 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:272 */
+/** spec/cluster/disruptions.mu:273 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
-  if (!x.asked(27, get(state.calls, node) !== null)) return x.refuse(27) // the call was no reboot
+  if (!x.asked(28, get(state.calls, node) !== null)) return x.refuse(28) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
-    if (!x.asked(28, has(targets, target))) return x.refuse(28) // the call was no reboot
-    if (x.asked(29, done2 && valueAt(targets, target, '274:17'))) {
-      state.suspects = x.wrote(30, without(state.suspects, setOf<NodeId>([target])))
-      state.rebooted = x.wrote(31, union(state.rebooted, setOf<NodeId>([target])))
+    if (!x.asked(29, has(targets, target))) return x.refuse(29) // the call was no reboot
+    if (x.asked(30, done2 && valueAt(targets, target, '275:17'))) {
+      state.suspects = x.wrote(31, without(state.suspects, setOf<NodeId>([target])))
+      state.rebooted = x.wrote(32, union(state.rebooted, setOf<NodeId>([target])))
     }
     state.calls = x.wrote(
-      32,
+      33,
       size(targets) === 1
         ? dropKeys(state.calls, setOf<NodeId>([node]))
         : merge(
@@ -720,7 +723,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:246 */
+/** spec/cluster/disruptions.mu:247 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -734,39 +737,40 @@ const settings: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 247, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 248, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 0 */ { kind: 'assign', file, line: 248, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 249, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
   /* 2 */ { kind: 'assign', file, line: 202, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
   /* 3 */ { kind: 'assign', file, line: 204, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
   /* 4 */ { kind: 'if', file, line: 207, column: 8, text: 'node in calls' },
   /* 5 */ { kind: 'assign', file, line: 208, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
-  /* 6 */ { kind: 'assign', file, line: 210, column: 5, text: 'peers[node] := members', field: 'peers' },
-  /* 7 */ { kind: 'assign', file, line: 211, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 8 */ { kind: 'assign', file, line: 212, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 9 */ { kind: 'assign', file, line: 216, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 10 */ { kind: 'assign', file, line: 217, column: 5, text: 'peers := peers - { node }', field: 'peers' },
-  /* 11 */ { kind: 'assign', file, line: 218, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 12 */ { kind: 'assign', file, line: 219, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 13 */ { kind: 'assign', file, line: 231, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 14 */ { kind: 'when', file, line: 238, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 15 */ { kind: 'when', file, line: 238, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 16 */ { kind: 'when', file, line: 239, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 17 */ { kind: 'assert', file, line: 243, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 18 */ { kind: 'assign', file, line: 252, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 19 */ { kind: 'assign', file, line: 255, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 20 */ { kind: 'assign', file, line: 256, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 21 */ { kind: 'assign', file, line: 260, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 22 */ { kind: 'when', file, line: 264, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 23 */ { kind: 'assert', file, line: 266, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 24 */ { kind: 'assert', file, line: 267, column: 24, text: 'rightly or target not in rebooted' },
-  /* 25 */ { kind: 'if', file, line: 270, column: 8, text: 'action == "reboot"' },
-  /* 26 */ { kind: 'assign', file, line: 270, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 27 */ { kind: 'when', file, line: 273, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 28 */ { kind: 'when', file, line: 273, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 29 */ { kind: 'if', file, line: 274, column: 8, text: 'done and targets[target]' },
-  /* 30 */ { kind: 'assign', file, line: 275, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 31 */ { kind: 'assign', file, line: 276, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 32 */ { kind: 'assign', file, line: 278, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 6 */ { kind: 'if', file, line: 210, column: 8, text: 'joined != {}' },
+  /* 7 */ { kind: 'assign', file, line: 211, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 8 */ { kind: 'assign', file, line: 212, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 213, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 10 */ { kind: 'assign', file, line: 217, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 218, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 12 */ { kind: 'assign', file, line: 219, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 13 */ { kind: 'assign', file, line: 220, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 14 */ { kind: 'assign', file, line: 232, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 15 */ { kind: 'when', file, line: 239, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 239, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 17 */ { kind: 'when', file, line: 240, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 18 */ { kind: 'assert', file, line: 244, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 19 */ { kind: 'assign', file, line: 253, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 20 */ { kind: 'assign', file, line: 256, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 21 */ { kind: 'assign', file, line: 257, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 22 */ { kind: 'assign', file, line: 261, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 23 */ { kind: 'when', file, line: 265, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 24 */ { kind: 'assert', file, line: 267, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 25 */ { kind: 'assert', file, line: 268, column: 24, text: 'rightly or target not in rebooted' },
+  /* 26 */ { kind: 'if', file, line: 271, column: 8, text: 'action == "reboot"' },
+  /* 27 */ { kind: 'assign', file, line: 271, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 28 */ { kind: 'when', file, line: 274, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 29 */ { kind: 'when', file, line: 274, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 30 */ { kind: 'if', file, line: 275, column: 8, text: 'done and targets[target]' },
+  /* 31 */ { kind: 'assign', file, line: 276, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 32 */ { kind: 'assign', file, line: 277, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 33 */ { kind: 'assign', file, line: 279, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -806,7 +810,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '549731844106369de3016476798707c8587e6e8655f57d1b241e3d3aabc9c299',
+  hash: '78cedf92e86558f8fb205cfcf5be9e258072ea8d45afea757e2ebf2768c472c3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '062e41404d1d79825cb9c943a336ce5904beca750871fbbb02d6fe9b6a7416b6',
+  hash: 'df831014c1b204419b3689b50e48b9757a2f24d976ca0582ae645d9ea881a5d3',
   config: settings.fields,
   phases: [],
   state: rules.state,

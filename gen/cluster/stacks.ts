@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '4f11947436cda07bce867ce89aa5b1000479e56b19e2a76514f157c57d9a671d',
+  hash: '99d90bd26aec77121fc1a6663cc71291a8fc6c396f6a80404f37636583143951',
   config: settings.fields,
   phases: [],
   state: rules.state,

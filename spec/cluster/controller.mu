@@ -57,6 +57,7 @@ use cluster/fencer: Request, TargetRuns
 use cluster/migration: Route
 use cluster/peers: Absence, withNodeHistory
 use cluster/progress: StepIndex, noSteps
+use cluster/recheck: isRecheckDue
 use cluster/steps: Step
 use cluster/nodelist: ShareNodelist, NodelistShared
 use cluster/messages: SequenceNumber, Cluster, Replica, MemberStatus, Announce, Announced, Inherited, Clock, FirstCib,
@@ -230,8 +231,10 @@ machine Controller {
       }
       RebootOver(node) where from in keys(reports) => endReboot(node, from)
       ClockTick(now) => {
+        if index.flying == {} and isRecheckDue(replica.cluster.cib, now) {
+          abortTransition("time has advanced")
+        }
         replica.cluster.cib.now := now
-        if index.flying == {} { abortTransition("time has advanced, so failures may have expired") }
       }
       StartupTimeout => {
         awaitingNodes := false

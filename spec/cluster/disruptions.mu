@@ -7,7 +7,7 @@
 ///
 /// - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
 ///   fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
-/// - A call of a device is repeated if a third node joins the fencer's ring meanwhile, because the target may have worked with that node.
+/// - A call of a device is repeated if a third node joins meanwhile or before the target is back, because the target may have worked with that node.
 ///   It is also repeated if the target rejoins meanwhile and the cluster uses unfencing, which may have undone the call.
 /// - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
@@ -207,6 +207,7 @@ monitor NoNeedlessDisruption {
     if node in calls {
       calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }
     }
+    if joined != {} { suspect(rebooted - members) }
     peers[node] := members
     rings[node] := ring.seq
     reviews := reviews - { node }

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'c00342afa80cd51351496c48f1b95f0a931f9bd9b00b5e087bf0d0d82ecdf8dc',
+  hash: 'f6e4726bd7e1a1662be85d3252998f9430b4c82a5451e54968d8d8edbd20fbff',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '134e2e8ba60506a078e27deb2031e3076d23d2ee846d85a330f650ac23856796',
+  hash: '6f864aa26a661dafcefd27376cbd89e079f3cdbd3dacd62688ce7efd37da505a',
   config: settings.fields,
   phases: [],
   state: rules.state,

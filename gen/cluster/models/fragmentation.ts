@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '153b8ad68d786778794e462f067370f5006d47f119e6860a3674e979c030e352',
+  hash: '5f3ed8a2777a4fd635c4fca1dda33c790bf3c92b0f93e41edb91c101a6dfca0e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '7cd23cff7e7e335800abd645c909b0b3dad9c3ace772c74a7d926f0b48233338',
+  hash: 'e1aafa5c7af959ee2fa39f6f520246d64be6f56c8173d708c81c9cf46aafc566',
   config: settings.fields,
   phases: [],
   state: rules.state,

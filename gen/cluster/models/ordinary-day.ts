@@ -133,7 +133,7 @@ export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: 'b79acdd8eed6f82b8d1c5a591f54e31f602cfb40b89eb7a39ba783334bfa7b0a',
+  hash: '8ce3f398ad54779827622bd5cb90aa4fb64a8808e03e18d9d96669504577d79e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '3084fae57bf05cc9c1c3e7d198ebeeb47b599b94eaacf947d1f7e374afa7efbf',
+  hash: 'b6b29a9cc998d8fcf36c5ed97ac7b801130d161d522108c17602cbc6f51c45a1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'cb00a58ba725de2299162d2037c575441d23c231a3e405bb336091856e67c2aa',
+  hash: '7914aeda4c760a3f95afaf8185cda3f52a3661b2ebb141ab525117ff57a945d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'b650af31a939571bb8a148b366a88629975ba256ea5de9516b920ae67c26604d',
+  hash: '26292a6c9b1561f2e02e984ba1d71e8d2517b061bda1e01c2d3692960f3d9ff5',
   config: settings.fields,
   phases: [],
   state: rules.state,

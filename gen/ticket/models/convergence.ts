@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'df9853391687b014df247584bbf8d0a0a42bc55c488a76ffb6ca8a399a3c1ba4',
+  hash: '513ca9c7d92a51c5fc4f5384922271def26b216776247fd73b4ce9a39ffbe62e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '3ac57717600a4e1c6344ad1d63320b949833c19c424fd546f4e4ca6370ec23f0',
+  hash: '9542caf66bc00752a91fbac30470bd4bff848ad2acb4cb696cdc1d3146c35d07',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -48,10 +48,11 @@ part of Controller {
     let nodes = { n for n in online() where cleanup.node ?? n == n }
     if self in nodes { own := afterCleanup(own, cleanup, names) }
     for _, h in replica.cluster.hosts & nodes {
-      setHostHistory(h, afterCleanup(hostHistory(h), cleanup, names))
+      let cleaned = afterCleanup(hostHistory(h), cleanup, names)
+      if cleaned != hostHistory(h) { abortTransition("a resource was cleaned up") }
+      setHostHistory(h, cleaned)
       commandSatellite(h, ApplyCleanup(cleanup, names: names))
     }
-    abortTransition("a resource was cleaned up")
   }
 
   /// The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.

@@ -114,7 +114,7 @@ model ChangeCorrects of ChangeInFlight {
   nodes members { Trials { misconfigured: true } }
   always takesEffect: 1.idle implies not 1.outdated
   sometimes starts: 1.active
-  expect holds, distinct 80
+  expect holds, distinct 103
 }
 
 /// One change requires both a reload and a demotion.

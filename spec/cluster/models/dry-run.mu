@@ -53,7 +53,7 @@ fn predict(cluster: Cluster, wish: OperatorRequest): set<RoleChange> {
   return actions
 }
 
-/// A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
+/// A clock tick at the recheck interval makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
 machine Forecaster {
   state {
     previewed: OperatorRequest? = None

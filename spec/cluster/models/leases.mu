@@ -141,5 +141,5 @@ model LeaseAtStartup of ClusterGuarantees {
   always stopsAtOnce: 1.up and 1.awaitingNodes and 1.active and 1.replica.cluster.cib.tickets == {} implies 1.underWay
   always fencesLater: 1.awaitingNodes implies 1.Controller.fencing == {}
   sometimes waits: 1.up and 1.awaitingNodes and 1.active
-  expect holds
+  expect holds, distinct 218
 }

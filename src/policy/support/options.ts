@@ -30,7 +30,11 @@ const ignored: readonly Option[] = [
   ],
   ['transition-delay', nonzero, 'a transition starts at once'],
   ['dc-deadtime', value => readMs(value) !== 20_000, 'a starting cluster waits 20 s for absent nodes'],
-  ['cluster-recheck-interval', value => (readMs(value) ?? Infinity) < 60_000, 'the cluster rechecks once a minute'],
+  [
+    'cluster-recheck-interval',
+    value => (readMs(value) ?? Infinity) < 60_000,
+    'the cluster rechecks at most once a minute',
+  ],
   ['node-pending-timeout', nonzero, 'a member without a controller is waited for, and not fenced'],
   ['remove-after-stop', value => readBoolean(value) === true, 'the history of a stopped resource stays'],
 ]

@@ -191,18 +191,25 @@ function changesOf(
       )
       return nodes.length === 0 ? [] : { what, resource, nodes }
     })
-  // A placement lacks the resources that were deleted earlier and have stayed active, as in maintenance mode.
-  const orphans = [...ran].flatMap(([action, nodes]): PlacementChange[] => {
-    const [task, resource = ''] = action.split(' ')
-    const configured = Object.hasOwn(before, resource) || Object.hasOwn(after, resource)
-    return task === 'stop' && !configured ? [{ what: 'Stop', resource, nodes }] : []
-  })
+  // `before` lacks the resources that were deleted earlier and have stayed active, as in maintenance mode. Their actions are listed.
+  const wasActive = (resource: string): boolean =>
+    ran.has(`stop ${resource}`) ||
+    (after[resource]?.on ?? []).some(node => !ran.get(`start ${resource}`)?.includes(node))
+  const named = [...Object.keys(after), ...deeds.flatMap(one => (one.kind === 'Runs' ? one.job.name : []))]
+  const orphans = new Set(named.filter(resource => !Object.hasOwn(before, resource) && wasActive(resource)))
+  const actionsOf = (resource: string): PlacementChange[] =>
+    (['Demote', 'Stop', 'Start', 'Promote'] as const).flatMap(what => {
+      const nodes = ran.get(`${what.toLowerCase()} ${resource}`)
+      return nodes && (what !== 'Demote' || !ran.has(`stop ${resource}`)) ? { what, resource, nodes } : []
+    })
   return [
-    ...orphans,
-    ...placementChanges(before, after).map(
-      (one): PlacementChange =>
-        one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,
-    ),
+    ...[...orphans].flatMap(actionsOf),
+    ...placementChanges(before, after)
+      .filter(one => !orphans.has(one.resource))
+      .map(
+        (one): PlacementChange =>
+          one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,
+      ),
     ...inPlace('Restart', 'stop'),
     ...inPlace('Reload', 'reload'),
   ]
