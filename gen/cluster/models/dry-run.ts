@@ -237,7 +237,7 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
 }
 
 /**
- * A clock tick makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
+ * A clock tick at the recheck interval makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
  * (spec/cluster/models/dry-run.mu:57)
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {

@@ -3,7 +3,7 @@ import { inheritedProbe, inheritedRecordAfter, inheritedRecordBefore } from '../
 import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
-import { replaceFile } from '../host/files.ts'
+import { activeRecordFile } from './active-record.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
 import { instanceOf, parametersOf } from './operations.ts'
@@ -34,7 +34,6 @@ interface Entry {
 /** Writes are delayed by this time, or by 1 ms for each entry if that is longer, so that a burst of starts causes few of them. */
 const coalescingMs = 200
 const retryMs = 5000
-const maxBytes = 16 * 1024 * 1024
 
 export function inheritance(folder: string, context: ResourceContext): Inheritance {
   const { cluster, here } = context
@@ -48,6 +47,7 @@ export function inheritanceOf(
   configuredNow: (job: Job) => string,
 ): Inheritance {
   const file = path.join(folder, 'active-resources.json')
+  const stored = activeRecordFile(system.files, file)
   const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
   const reloading = new Map<string, string>()
   let failing = false
@@ -55,10 +55,7 @@ export function inheritanceOf(
 
   function load(): readonly Entry[] {
     try {
-      const size = system.files.size(file)
-      if (size === undefined) return []
-      if (size > maxBytes) throw new RangeError('too large')
-      return (JSON.parse(system.files.read(file)) as Record<string, Json>[]).map(entryOf)
+      return (stored.load() as Record<string, Json>[]).map(entryOf)
     } catch {
       // The error is not logged, because it could quote secret parameters.
       log(
@@ -75,7 +72,7 @@ export function inheritanceOf(
     cancel = undefined
     const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
     try {
-      replaceFile(system.files, file, JSON.stringify(all))
+      stored.save(all as unknown as Json)
       failing = false
     } catch (error) {
       if (!failing) log('resource', `cannot update ${file}: ${(error as Error).message}`)

@@ -104,7 +104,10 @@ const [unknownStatus, cancelled] = [-2, 1]
  * the last failure.
  */
 function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History): readonly Outcome[] {
-  const current = items.findLast(isActionEntry)
+  // During a probe after a cleanup, the last known state is the better guess.
+  const current =
+    items.findLast(one => isActionEntry(one) && !(one.status === pending && one.task === 'monitor')) ??
+    items.findLast(isActionEntry)
   const isLastFailure = ({ task, interval }: Outcome): boolean =>
     items.some(one => one.latest && one.task === task && one.interval === interval)
   return items.flatMap(one => {
