@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '387f7e70249650fe252261b777b862ad124a8ce23b4647b450108c9c3f450bc4',
+  hash: 'f15f78675d67bfd334844b337de21e37de321bb7069f668c7626d6653f5613e4',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

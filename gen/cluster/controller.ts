@@ -146,6 +146,7 @@ import {
   type TicketsAre,
   TicketsAreShape,
   booleanValue,
+  nodesBeingRebooted,
   ringNodesOf,
   satellitesOf,
   shutdownBarrierId,
@@ -1744,7 +1745,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/reboots.mu:27 */
+/** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
   if (x.asked(49, node === self)) {
@@ -1752,10 +1753,10 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/reboots.mu:30 */
+/** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(50, has(beingRebooted(x), node))) {
+  if (x.asked(50, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
@@ -1763,9 +1764,9 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:32:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:28:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:32:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:28:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2186,7 +2187,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:171)
+ * (spec/cluster/controller/transition.mu:173)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2234,7 +2235,7 @@ function computeTransition(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(119, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(120, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:198:10') && !done2)) {
+    if (x.asked(120, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:200:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2258,14 +2259,14 @@ function computeTransition(x: ControllerWork): void {
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:238)
+ * (spec/cluster/controller/transition.mu:240)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:240:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:242:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
   if (x.asked(128, has(state.remotes, h))) {
@@ -2281,7 +2282,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:249:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:251:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2297,17 +2298,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:260)
+ * (spec/cluster/controller/transition.mu:262)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:261:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:263:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:263:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:265:59'))
         : false,
   )
   if (x.asked(136, hostOf(step) === null || unreachable)) {
@@ -2319,7 +2320,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:270:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:272:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(139, withBegun(state.index, id, step.deed))
@@ -2384,8 +2385,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:304:52')),
-                'spec/cluster/controller/transition.mu:304:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:306:52')),
+                'spec/cluster/controller/transition.mu:306:9',
               ),
             }),
           }),
@@ -2408,7 +2409,7 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:317)
+ * (spec/cluster/controller/transition.mu:319)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -2510,18 +2511,6 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
   )
 }
 
-/**
- * The members whose daemon has started since another member called a device to reboot them.
- * (spec/cluster/controller/reboots.mu:24)
- */
-function beingRebooted({ state }: ControllerReading): SortedSet<NodeId> {
-  return setOf<NodeId>(
-    pairs(state.reports).filter(
-      ([n, target]) => state.reports.values.some(r => (get(r.rebooting, n) ?? target.since) < target.since)
-    ).map(([n, target]) => n),
-  )
-}
-
 /** The members and the online satellites. (spec/cluster/controller/satellites.mu:18) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
@@ -2584,23 +2573,22 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
  * (spec/cluster/controller/transition.mu:156)
  */
-function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
-  const { state } = x
+function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
-  for (const h of keepKeys(state.replica.cluster.hosts, beingRebooted(x)).values) {
+  for (const h of keepKeys(state.replica.cluster.hosts, nodesBeingRebooted(state.reports)).values) {
     cib = alter(cib, {
       nodes: replaceAt(
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:161:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:163:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:162:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:164:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:160:7',
+        'spec/cluster/controller/transition.mu:162:7',
       ),
     })
   }
@@ -2609,7 +2597,7 @@ function schedulerInput(x: ControllerReading, given2: Cib, away: SortedSet<numbe
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:217)
+ * (spec/cluster/controller/transition.mu:219)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2619,16 +2607,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:221 */
+/** spec/cluster/controller/transition.mu:223 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:223:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:225:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:226:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:228:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2636,7 +2624,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:232)
+ * (spec/cluster/controller/transition.mu:234)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2713,9 +2701,9 @@ const sites: readonly Site[] = [
   /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
   /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'node == self' },
   /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 86, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 31, column: 8, text: 'node in beingRebooted()' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
   /* 52 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 49, column: 8, text: 'self in nodes' },
   /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 49, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
   /* 54 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 10, text: 'cleaned != hostHistory(h)' },
@@ -2763,66 +2751,66 @@ const sites: readonly Site[] = [
   /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
   /* 97 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
   /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 181, column: 8, text: 'awaitingNodes' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 182, column: 8, text: 'away != {}' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'not urgent' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'doubted != {}' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 188, column: 8, text: 'not partial' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 198, column: 10, text: 'vacant[ticket] and not done' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 44, text: 'partial := true', field: 'partial' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 43, text: 'partial := true', field: 'partial' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 205, column: 12, text: 'remotes != {}' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 8, text: 'h in remotes' },
-  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'route != None' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 252, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 268, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 284, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 284, column: 74, text: 'partial := true', field: 'partial' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 287, column: 12, text: 'Some(h) == place()' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 287, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 12, text: 'Some(h) == place()' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 149 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 299, column: 29, text: 'exposed' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 43, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 306, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 9, text: 'released := true', field: 'released' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 42, text: 'partial := true', field: 'partial' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 157 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 9, text: 'partial := true', field: 'partial' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 183, column: 8, text: 'awaitingNodes' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'away != {}' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'not urgent' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'doubted != {}' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'not partial' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 10, text: 'vacant[ticket] and not done' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 202, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 44, text: 'partial := true', field: 'partial' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 43, text: 'partial := true', field: 'partial' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 12, text: 'remotes != {}' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'h in remotes' },
+  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'route != None' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 254, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 270, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 280, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 74, text: 'partial := true', field: 'partial' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 289, column: 12, text: 'Some(h) == place()' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 12, text: 'Some(h) == place()' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 149 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 301, column: 29, text: 'exposed' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 43, text: 'Some(h) == place()' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 308, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'released := true', field: 'released' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 322, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 42, text: 'partial := true', field: 'partial' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 323, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 157 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 325, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 9, text: 'partial := true', field: 'partial' },
   /* 159 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 160 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
@@ -3038,7 +3026,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'f1339fbaef49e0ad2cf5de9fbf8be6ea4a30fc152981b8cb786f9d37a41609a6',
+  hash: '57c801baa769d2482069cf6ad69a53024f14c69763eed88d130d8572ac8ef7bf',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -810,7 +810,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '78cedf92e86558f8fb205cfcf5be9e258072ea8d45afea757e2ebf2768c472c3',
+  hash: '4e5e9ab819f90ed646c2c721c476fb45ff7e377081af7e5a3a74d8611059d356',
   config: settings.fields,
   phases: [],
   state: rules.state,

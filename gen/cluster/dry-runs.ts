@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'ae19974c7e340aefc3bcefaddecb76b757c328d7dbd6f922725b8d2037f970e2',
+  hash: 'a9607dd1f2ec037a46d4782887206bb94f3a2f88d62227dbf3900f568ad5315b',
   config: settings.fields,
   phases: [],
   state: rules.state,

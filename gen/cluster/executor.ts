@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'df831014c1b204419b3689b50e48b9757a2f24d976ca0582ae645d9ea881a5d3',
+  hash: 'f74c7a7c8ab8a272e65a53b09f1030d1e8862454ab95b915801e0e6f52cd203e',
   config: settings.fields,
   phases: [],
   state: rules.state,

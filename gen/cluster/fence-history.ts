@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'a1ab71c1d3022c690367a7a65e2658c08327eaeb6f9d32d45b326ebdbdc95b79',
+  hash: '25a584b40deb5404ce751ad0903c06730d617f221b32d802da5a6bedbdfefa5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

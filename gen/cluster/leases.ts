@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '8938169a1d04d19f8ac72fea85f64b84a3d1fa8f3d97f76e60edcdf6f714e533',
+  hash: 'a77085e28dc9db0c04551aa738e6ed9cdc0ae27d318a1a1fbd422594f0b86a9d',
   config: settings.fields,
   phases: [],
   state: rules.state,

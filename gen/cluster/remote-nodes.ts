@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'c22eb03a1de2b80e738b8fe04e12ab6c3a006847966e93c46abd0816c4cce8ad',
+  hash: '5f7c0d50d7a60eaa7efb4b654624dc4eba15d6129ffe6e2042024116bd516a26',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '99d90bd26aec77121fc1a6663cc71291a8fc6c396f6a80404f37636583143951',
+  hash: 'b35007746a2a5d0159ee880cc0c2a9dda38e735205f7a426c90d9100c9ef102f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -778,7 +778,7 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
 
 /**
  * Quorum has not returned in time, so the processes of all satellites leave the local groups.
- * (spec/satellite/parent/sync.mu:210)
+ * (spec/satellite/parent/sync.mu:217)
  */
 function onGrace(x: ParentWork): void {
   const { state } = x
@@ -1644,7 +1644,12 @@ function finishSync(x: ParentWork, best: Stance, all: Knowledge): void {
       ),
     )
   }
-  if (x.asked(58, !same(best.at, state.at) || !same(best.heard, state.came))) {
+  if (x.asked(
+    58,
+    !same(best.at, state.at) ||
+      !same(best.heard, state.came) ||
+      state.reports.values.some(other => hasUnseenEvents(other, best)),
+  )) {
     clearLog(x)
     state.dropped = x.wrote(59, here(x))
   }
@@ -1672,7 +1677,7 @@ function finishSync(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** Records a change of quorum in the sender's report. (spec/satellite/parent/sync.mu:142) */
+/** Records a change of quorum in the sender's report. (spec/satellite/parent/sync.mu:149) */
 function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(65, has(keysOf(state.reports), from2))) return // the message belongs to an earlier round
@@ -1681,14 +1686,14 @@ function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:144:5'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:151:5'), { quorate: now }),
     ),
   )
 }
 
 /**
  * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
- * with the claims that the state exchange interrupted. (spec/satellite/parent/sync.mu:149)
+ * with the claims that the state exchange interrupted. (spec/satellite/parent/sync.mu:156)
  */
 function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
@@ -1739,8 +1744,8 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
           state.load,
           parent,
           int(
-            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:171:25') + 1,
-            'spec/satellite/parent/sync.mu:171:25',
+            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:178:25') + 1,
+            'spec/satellite/parent/sync.mu:178:25',
           ),
         ),
       )
@@ -1756,12 +1761,12 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
         const { parent: parent2 } = it2
         if (x.asked(
           77,
-          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:178:44').tried) === 0 && !has(state.members, s5),
+          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:185:44').tried) === 0 && !has(state.members, s5),
         )) {
           assignPreferring(
             x,
             s5,
-            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:179:29'), List.of<NodeId>(parent2)),
+            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:186:29'), List.of<NodeId>(parent2)),
           )
           break matched
         }
@@ -1793,7 +1798,7 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 
 /**
  * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
- * leave the local groups only when `grace` expires. (spec/satellite/parent/sync.mu:200)
+ * leave the local groups only when `grace` expires. (spec/satellite/parent/sync.mu:207)
  */
 function enterIdle(x: ParentWork): void {
   const { state } = x
@@ -1807,7 +1812,7 @@ function enterIdle(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** Repeats the state exchange on the same ring. (spec/satellite/parent/sync.mu:219) */
+/** Repeats the state exchange on the same ring. (spec/satellite/parent/sync.mu:226) */
 function restartSync(x: ParentWork): void {
   beginSync(x)
   sendReport(x)
@@ -1815,7 +1820,7 @@ function restartSync(x: ParentWork): void {
 
 /**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
- * (spec/satellite/parent/sync.mu:225)
+ * (spec/satellite/parent/sync.mu:232)
  */
 function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
@@ -2489,14 +2494,23 @@ function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Pla
 }
 
 /**
+ * Whether a parent has had events without quorum that the source lacks, although both come from the same quorate ring. No satellite
+ * has then seen that parent leave, so only a gap tells them that its messages are missing.
+ * (spec/satellite/parent/sync.mu:134)
+ */
+function hasUnseenEvents(other: Stance, best: Stance): boolean {
+  return same(other.at.ring, best.at.ring) && other.heard.ring.seq > other.at.ring.seq && !same(other.heard, best.heard)
+}
+
+/**
  * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
- * (spec/satellite/parent/sync.mu:133)
+ * (spec/satellite/parent/sync.mu:140)
  */
 function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
     if (has(keysOf(state.reports), parent) &&
-      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:134:68').keeps, satellite)) {
+      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:141:68').keeps, satellite)) {
       return was
     }
   }
@@ -2507,7 +2521,7 @@ function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Whose)
 
 /**
  * The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
- * (spec/satellite/parent/sync.mu:139)
+ * (spec/satellite/parent/sync.mu:146)
  */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(summary => summary.quorate)
@@ -2613,35 +2627,35 @@ const sites: readonly Site[] = [
   /* 55 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 104, column: 7, text: 'part := None', field: 'part' },
   /* 56 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 106, column: 8, text: 'quorum()' },
   /* 57 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 107, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
-  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 110, column: 8, text: 'best.at != at or best.lastEventAt != lastEventAt' },
+  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 110, column: 8, text: 'best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
   /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 112, column: 7, text: 'dropped := here()', field: 'dropped' },
   /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 118, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
   /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 123, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
   /* 62 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 127, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
   /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 128, column: 5, text: 'drained := all.drained & members', field: 'drained' },
   /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 129, column: 8, text: 'quorum()' },
-  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 143, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
-  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 144, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 150, column: 5, text: 'become Acting', field: 'phase' },
-  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 154, column: 5, text: 'intact := true', field: 'intact' },
-  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 155, column: 5, text: 'missedAt := None', field: 'lapsed' },
-  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 156, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
-  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 157, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 72 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 159, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
-  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 162, column: 8, text: 'whole' },
-  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 166, column: 8, text: 'not whole' },
-  /* 75 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 171, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 76 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 173, column: 12, text: 'parent == self and s not in open' },
-  /* 77 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 178, column: 44, text: 'known[s].tried == {} and s not in members' },
-  /* 78 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 183, column: 10, text: 'k.owner == NoParent' },
-  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 185, column: 12, text: 'k.tried == {}' },
-  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 189, column: 8, text: 'reserves() != {}' },
-  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 191, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
-  /* 82 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 201, column: 5, text: 'become Idle', field: 'phase' },
-  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 202, column: 5, text: 'intact := false', field: 'intact' },
-  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 204, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
-  /* 85 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 227, column: 10, text: 'was != now', reason: 'they know' },
-  /* 86 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 232, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
+  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 150, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
+  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 151, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 157, column: 5, text: 'become Acting', field: 'phase' },
+  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 161, column: 5, text: 'intact := true', field: 'intact' },
+  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 162, column: 5, text: 'missedAt := None', field: 'lapsed' },
+  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 163, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
+  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 164, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 72 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 166, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
+  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 169, column: 8, text: 'whole' },
+  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 173, column: 8, text: 'not whole' },
+  /* 75 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 178, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 76 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 180, column: 12, text: 'parent == self and s not in open' },
+  /* 77 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 185, column: 44, text: 'known[s].tried == {} and s not in members' },
+  /* 78 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 190, column: 10, text: 'k.owner == NoParent' },
+  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 192, column: 12, text: 'k.tried == {}' },
+  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 196, column: 8, text: 'reserves() != {}' },
+  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 198, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
+  /* 82 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 208, column: 5, text: 'become Idle', field: 'phase' },
+  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 209, column: 5, text: 'intact := false', field: 'intact' },
+  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 211, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
+  /* 85 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 234, column: 10, text: 'was != now', reason: 'they know' },
+  /* 86 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 239, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
   /* 87 */ { kind: 'when', file: 'spec/satellite/parent/legacy.mu', line: 12, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
   /* 88 */ { kind: 'if', file: 'spec/satellite/parent/legacy.mu', line: 14, column: 8, text: 'legacyParents == {}' },
   /* 89 */ { kind: 'assign', file: 'spec/satellite/parent/legacy.mu', line: 20, column: 5, text: 'legacyParents := legacyParents + { from }', field: 'older' },
@@ -2744,7 +2758,7 @@ const sites: readonly Site[] = [
   /* 186 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 75, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
   /* 187 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 76, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 188 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 77, column: 8, text: 'reportedParents is Some(_)' },
-  /* 189 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 212, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 189 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 219, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
   /* 190 */ { kind: 'when', file, line: 218, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
   /* 191 */ { kind: 'assign', file, line: 219, column: 5, text: 'index := index + 1', field: 'index' },
   /* 192 */ { kind: 'when', file, line: 222, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
@@ -2914,7 +2928,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: '84a87abb4a524e4d15811db60ff7b97807d0f7a5855f834e400920db6f0d843f',
+  hash: 'c8124e0f1e3c8b6a791372b89a861c21db18d6b3c8fbadc4fac431fbca9f33f3',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

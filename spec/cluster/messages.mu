@@ -73,6 +73,10 @@ type MemberStatus as "Report" = {
   seen: map<Node, int>
 }
 
+/// The members whose daemon has started since another member called a device to reboot them.
+fn nodesBeingRebooted(reports: map<Node, MemberStatus>): set<Node> =
+  { n for n, target in reports where exists _, r in reports: get(r.rebooting, n) ?? target.since < target.since }
+
 /// A request to the cluster, from an operator or from the daemon itself.
 type ClusterRequest as "Order" =
   // Replaces the CIB. `changed` lists the resources whose parameters differ, and which therefore restart or reload.

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'f6e4726bd7e1a1662be85d3252998f9430b4c82a5451e54968d8d8edbd20fbff',
+  hash: 'f19b9c864a88d380ee233fa0825ddf6285b8a684e4debc32bd32c41a8d9cfe4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

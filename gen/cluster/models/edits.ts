@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '6f864aa26a661dafcefd27376cbd89e079f3cdbd3dacd62688ce7efd37da505a',
+  hash: 'adb10abc41e1641d00c7cbeeb21b8f244ea1ab90b766f3ff55d0b5521e00ccf1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd6ca683fc1ed590ecb80eac74b5aeaf8c9b3b0c94fc7258460d8b211445597af',
+  hash: 'c166f68b3ec95f33d2af54d46c72d82422f7ff384e6b9acda63b89bc46c41132',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '5f3ed8a2777a4fd635c4fca1dda33c790bf3c92b0f93e41edb91c101a6dfca0e',
+  hash: 'ae841085e9d9900325a4754f96004efc1298b4a5635059c9e8145e98d630f085',
   config: settings.fields,
   phases: [],
   state: rules.state,

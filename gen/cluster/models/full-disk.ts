@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'e1aafa5c7af959ee2fa39f6f520246d64be6f56c8173d708c81c9cf46aafc566',
+  hash: 'd52514b2be3b67614d2788ea4a3e651c100140991675bc8d19478cc8dc363eb6',
   config: settings.fields,
   phases: [],
   state: rules.state,

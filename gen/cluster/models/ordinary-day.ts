@@ -133,7 +133,7 @@ export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: '8ce3f398ad54779827622bd5cb90aa4fb64a8808e03e18d9d96669504577d79e',
+  hash: 'a0a6294f039263de2d09d22be4dea9b23334165a453f6c3c10967ab8c22ac23d',
   config: settings.fields,
   phases: [],
   state: rules.state,

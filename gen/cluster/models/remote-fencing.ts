@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'b6b29a9cc998d8fcf36c5ed97ac7b801130d161d522108c17602cbc6f51c45a1',
+  hash: 'b54a4423df2e75e2465fac4ac0a56a4f8d34b5365abdcbb1ed12566ecaa6c11a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '7914aeda4c760a3f95afaf8185cda3f52a3661b2ebb141ab525117ff57a945d0',
+  hash: '753d0b4f9479e360ff512f4821371b45ec3beb3aa5c71a5589f77445daa5aba9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '26292a6c9b1561f2e02e984ba1d71e8d2517b061bda1e01c2d3692960f3d9ff5',
+  hash: 'fb0c95b587429b812da343723a9369a272508d61b5dff8234ecf65a70d7625e9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '513ca9c7d92a51c5fc4f5384922271def26b216776247fd73b4ce9a39ffbe62e',
+  hash: '85530b9bb37b39a874c393ece831a63a13f7a0cf63b957077107b37404d0a9e6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9542caf66bc00752a91fbac30470bd4bff848ad2acb4cb696cdc1d3146c35d07',
+  hash: '7d088301638687f6c90d10930cab21ebb09385a4a03d2d4a02be35e71f921421',
   config: settings.fields,
   phases: [],
   state: rules.state,

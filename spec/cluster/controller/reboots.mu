@@ -5,7 +5,7 @@
 /// its fencing, and it is not fenced a second time. `FencedOnce` (cluster/models/ordinary-day) checks this as `fencedOnce` and `once`.
 
 use cluster/fencer: RebootBegan, RebootSettled, SwitchedOffLate
-use cluster/messages: Announce
+use cluster/messages: Announce, nodesBeingRebooted
 
 part of Controller {
   on RebootBegan(node) { rebooting[node] := ring.seq }
@@ -20,15 +20,11 @@ part of Controller {
     rebooting := rebooting - { node }
   }
 
-  /// The members whose daemon has started since another member called a device to reboot them.
-  fn beingRebooted(): set<Node> =
-    { n for n, target in reports where exists _, r in reports: get(r.rebooting, n) ?? target.since < target.since }
-
   routine answerReboot(node: Node, fencer: Node) {
     if node == self { emit Announce(msg: StillRunning(ring, fencer: fencer)) }
   }
   routine endReboot(node: Node, fencer: Node) {
-    if node in beingRebooted() { abortTransition("a member may run resources again") }
+    if node in nodesBeingRebooted(reports) { abortTransition("a member may run resources again") }
     reports[fencer].rebooting := reports[fencer].rebooting - { node }
   }
 }

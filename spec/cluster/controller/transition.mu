@@ -24,7 +24,7 @@ use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, hands
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
-  CancelRecurring, Drain, RemotesSettled, booleanValue, withTransientAttributes, shutdownBarrierId
+  CancelRecurring, Drain, RemotesSettled, booleanValue, nodesBeingRebooted, withTransientAttributes, shutdownBarrierId
 
 part of Controller {
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
@@ -156,7 +156,9 @@ part of Controller {
   fn schedulerInput(given: Cib, away: set<int>): Cib {
     var cib = withoutOldRoutes(withSafeMigrations(asLastReported(given, away)))
     for _, h in replica.cluster.hosts
-      & beingRebooted() {
+      & nodesBeingRebooted(
+        reports
+      ) {
       cib.nodes[h] := withNodeHistory(
         cib.nodes[h],
         withTransientValue(nodeHistoryOf(cib.nodes[h]), "standby", Some(booleanValue(true)))

@@ -198,7 +198,8 @@ mutant PendingStopHidesResource of Controller on RemoteDiesLeaving {
 
 /// A node that has rejoined during its reboot may start resources, although the reboot will count as its fencing.
 mutant StartsOnRebootingNode of Controller on PairFencedOnce {
-  change `replica.cluster.hosts & beingRebooted()` to `replica.cluster.hosts & beingRebooted() - members`
+  change `nodesBeingRebooted(reports) {
+    cib` to `nodesBeingRebooted(reports) - members { cib`
   caught by once
 }
 

@@ -107,7 +107,7 @@ part of Parent {
       ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })
     }
     // The local log cannot be continued if this parent missed events, or logged other events than the source of the table.
-    if best.at != at or best.lastEventAt != lastEventAt {
+    if best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best) {
       clearLog()
       dropped := here()
     }
@@ -128,6 +128,13 @@ part of Parent {
     drained := all.drained & members
     if quorum() { enterActing(all.known) } else { enterIdle() }
   }
+
+  /// Whether a parent has had events without quorum that the source lacks, although both come from the same quorate ring. No satellite
+  /// has then seen that parent leave, so only a gap tells them that its messages are missing.
+  fn hasUnseenEvents(other: SyncReport, best: SyncReport): bool =
+    other.at.ring == best.at.ring
+      and other.lastEventAt.ring.seq > other.at.ring.seq
+      and other.lastEventAt != best.lastEventAt
 
   /// A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
   fn ownerAfterSync(satellite: Node, was: Ownership): Ownership = match was {

@@ -1,6 +1,11 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Request } from '../../../gen/cluster/fencer.ts'
-import { type Cluster, satellitesOf, withTransientAttributes } from '../../../gen/cluster/messages.ts'
+import {
+  type Cluster,
+  nodesBeingRebooted,
+  satellitesOf,
+  withTransientAttributes,
+} from '../../../gen/cluster/messages.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import type { Host } from '../../../gen/policy/state.ts'
 import { isSatellite, unpackNodes } from '../../../gen/policy/unpack/nodes.ts'
@@ -118,6 +123,10 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...versions,
+      ...nodesBeingRebooted(reports).items.map(
+        id =>
+          `${nameOf(id)} has rejoined while it is being fenced. It counts as in standby until the fence device has answered`,
+      ),
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
