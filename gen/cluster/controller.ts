@@ -753,13 +753,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:183 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(159, probes)
+  state.inherited = x.wrote(161, probes)
 }
 
 /** spec/cluster/controller.mu:184 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(160, alter(state.replica, { cluster }))
+  state.replica = x.wrote(162, alter(state.replica, { cluster }))
 }
 
 /**
@@ -769,15 +769,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(161, emptySet<NodeId>())
+  state.members = x.wrote(163, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(162, installed)
-  state.members = x.wrote(163, all)
+  state.ring = x.wrote(164, installed)
+  state.members = x.wrote(165, all)
 }
 
 /**
@@ -788,11 +788,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    164,
+    166,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(165, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(167, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -805,9 +805,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(166, now !== state.quorate)) return x.refuse(166) // the value is unchanged
-  state.quorate = x.wrote(167, now)
-  if (x.asked(168, has(keysOf(state.reports), self))) {
+  if (!x.asked(168, now !== state.quorate)) return x.refuse(168) // the value is unchanged
+  state.quorate = x.wrote(169, now)
+  if (x.asked(170, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -817,9 +817,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    169,
+    171,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(169)
+  )) return x.refuse(171)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -832,12 +832,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(170, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(171, put(state.reports, from2, report))
-        if (x.asked(172, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(172, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(173, put(state.reports, from2, report))
+        if (x.asked(174, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(173, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(175, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -845,16 +845,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(174, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(175, union(state.doubts, resources))
+      if (x.asked(176, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(177, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(176, has(keysOf(state.reports), from2))) {
+      if (x.asked(178, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          177,
+          179,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '197:53'), { quorate: now })),
         )
         break matched
@@ -862,9 +862,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(178, has(keysOf(state.reports), from2))) {
+      if (x.asked(180, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          179,
+          181,
           put(
             state.reports,
             from2,
@@ -878,9 +878,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(180, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(182, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          181,
+          183,
           put(
             state.reports,
             from2,
@@ -897,23 +897,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(182, from2 === self)) {
-          state.fenced = x.wrote(183, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(184, from2 === self)) {
+          state.fenced = x.wrote(185, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(184, same(theirs3, state.ring))) {
+      if (x.asked(186, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(185, same(theirs4, state.ring))) {
-        if (x.asked(186, fencer === self)) {
+      if (x.asked(187, same(theirs4, state.ring))) {
+        if (x.asked(188, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -921,7 +921,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(187, has(keysOf(state.reports), from2))) {
+      if (x.asked(189, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -952,14 +952,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(188, done2)) {
+      if (x.asked(190, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(189, done3)) {
+      if (x.asked(191, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -971,9 +971,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(190, has(keysOf(state.reports), from2))) {
+      if (x.asked(192, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          191,
+          193,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '225:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -982,15 +982,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(192, same(theirs, state.ring))) {
+      if (x.asked(194, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(193, same(theirs2, state.ring))) {
-        if (x.asked(194, fencer === self)) {
+      if (x.asked(195, same(theirs2, state.ring))) {
+        if (x.asked(196, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -998,18 +998,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(195, has(keysOf(state.reports), from2))) {
+      if (x.asked(197, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(196, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(198, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        197,
+        199,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1017,8 +1017,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(198, false)
-      state.fresh = x.wrote(199, false)
+      state.waits = x.wrote(200, false)
+      state.fresh = x.wrote(201, false)
       break matched
     }
     {
@@ -1037,12 +1037,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    200,
+    202,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(200)
-  state.own = x.wrote(201, afterResult(x, state.own, job, ending))
+  )) return x.refuse(202)
+  state.own = x.wrote(203, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1052,32 +1052,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(202, done2 && action !== 'on')) {
-    state.fenced = x.wrote(203, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(204, done2 && action !== 'on')) {
+    state.fenced = x.wrote(205, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(204, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(206, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(205, has(state.rebooting, node) && has(state.members, node))) return x.refuse(205)
+  if (!x.asked(207, has(state.rebooting, node) && has(state.members, node))) return x.refuse(207)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(206, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(208, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(207, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(209, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1087,7 +1087,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(208, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(208)
+  if (!x.asked(210, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(210)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1111,7 +1111,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(209, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(211, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1122,14 +1122,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(210, !has(online(x), node2))) {
+      if (x.asked(212, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(211, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(213, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1149,7 +1149,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(212, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(214, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1157,16 +1157,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:75 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(213, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(215, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    214,
+    216,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(215, state.phase === 'Acting')) {
+  if (x.asked(217, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1174,10 +1174,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:81 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(216, !same(written, state.attributes))) return x.refuse(216) // nothing has changed
-  state.attributes = x.wrote(217, written)
+  if (!x.asked(218, !same(written, state.attributes))) return x.refuse(218) // nothing has changed
+  state.attributes = x.wrote(219, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(218, state.phase === 'Acting')) {
+  if (x.asked(220, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1187,14 +1187,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const { state } = x
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(219, state.phase === 'Acting')) return x.refuse(219)
+  if (!x.asked(221, state.phase === 'Acting')) return x.refuse(221)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        220,
+        222,
         put(
           state.reports,
           n,
@@ -1227,7 +1227,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    221,
+    223,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1248,9 +1248,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(222, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(224, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(223, true)
+  state.held = x.wrote(225, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1261,10 +1261,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(224, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(224)
+  if (!x.asked(226, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(226)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    225,
+    227,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1280,7 +1280,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      226,
+      228,
       hostOf(
         valueAt(
           state.steps,
@@ -1293,7 +1293,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(227, true)
+  state.held = x.wrote(229, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1304,11 +1304,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    228,
+    230,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    229,
+    231,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1332,19 +1332,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(230, state.held || !same(without2, state.unheard))) return x.refuse(230)
-  if (x.asked(231, !same(without2, state.unheard))) {
+  if (!x.asked(232, state.held || !same(without2, state.unheard))) return x.refuse(232)
+  if (x.asked(233, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(232, false)
-  state.unheard = x.wrote(233, without2)
+  state.held = x.wrote(234, false)
+  state.unheard = x.wrote(235, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(234, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(234) // the request is not a shutdown
+  if (!x.asked(236, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(236) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1357,7 +1357,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(235, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(237, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1370,7 +1370,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(236, id === shutdownBarrierId)) return x.refuse(236) // the answer is for the runtime
+  if (!x.asked(238, id === shutdownBarrierId)) return x.refuse(238) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -2358,17 +2358,20 @@ function fire(x: ControllerWork, id: number): void {
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
       if (!x.asked(146, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(147, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(148, true)
+      }
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(147, h4 === place(x))) {
-        state.own = x.wrote(148, withoutHistory(state.own, name3))
+      if (x.asked(149, h4 === place(x))) {
+        state.own = x.wrote(150, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(149, state.exposed)) {
-        if (x.asked(150, h5 === place(x))) {
+      if (x.asked(151, state.exposed)) {
+        if (x.asked(152, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2378,23 +2381,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        151,
+        153,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:306:52')),
-                'spec/cluster/controller/transition.mu:306:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:308:52')),
+                'spec/cluster/controller/transition.mu:308:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(152, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(153, true)
+      if (!x.asked(154, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(155, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2409,23 +2412,23 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:319)
+ * (spec/cluster/controller/transition.mu:321)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(154, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(155, true)
+  if (x.asked(156, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(157, true)
   }
   // no monitor is pending
-  if (!x.asked(156, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(158, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(157, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(159, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(158, true)
+          state.partial = x.wrote(160, true)
           break matched
         }
       }
@@ -2799,96 +2802,98 @@ const sites: readonly Site[] = [
   /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 289, column: 12, text: 'Some(h) == place()' },
   /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
   /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 12, text: 'Some(h) == place()' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 149 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 301, column: 29, text: 'exposed' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 43, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 308, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'released := true', field: 'released' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 322, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 42, text: 'partial := true', field: 'partial' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 323, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 157 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 325, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 9, text: 'partial := true', field: 'partial' },
-  /* 159 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 160 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 170 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
-  /* 171 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 172 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 173 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
-  /* 174 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
-  /* 175 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 176 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
-  /* 177 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 178 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
-  /* 179 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 180 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
-  /* 181 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 182 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
-  /* 183 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 184 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 185 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
-  /* 186 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
-  /* 187 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
-  /* 188 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
-  /* 189 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
-  /* 190 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
-  /* 191 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 192 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 193 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
-  /* 194 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
-  /* 195 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
-  /* 196 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 197 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 198 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 199 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 208 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 209 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 210 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 211 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
-  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 69, text: 'partial := true', field: 'partial' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 12, text: 'Some(h) == place()' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 151 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 303, column: 29, text: 'exposed' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 43, text: 'Some(h) == place()' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 9, text: 'released := true', field: 'released' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 42, text: 'partial := true', field: 'partial' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 159 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 327, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'partial := true', field: 'partial' },
+  /* 161 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 162 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 172 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
+  /* 173 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 174 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 175 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
+  /* 176 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
+  /* 177 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 178 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
+  /* 179 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 180 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
+  /* 181 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 182 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
+  /* 183 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 184 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
+  /* 185 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 186 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 187 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
+  /* 188 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
+  /* 189 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
+  /* 190 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
+  /* 191 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
+  /* 192 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
+  /* 193 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 194 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 195 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
+  /* 196 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
+  /* 197 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
+  /* 198 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 199 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 200 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 201 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 210 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 211 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 212 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3026,7 +3031,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '57c801baa769d2482069cf6ad69a53024f14c69763eed88d130d8572ac8ef7bf',
+  hash: '91b8bf149840cd6d3b843932da80d037d55ca4198fb1269b7e5225ef9d186de8',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -293,6 +293,8 @@ part of Controller {
         let mayBeActive = exists one in hostHistory(h).histories: one.name == name and mayRun(one.entries)
         when not mayBeActive or no r in replica.cluster.cib.resources: r.name == name
           else "the history shows the agent with which the resource has to be stopped"
+        // Another transition must probe the resource, and may start it where its failures had banned it.
+        if withoutHistory(hostHistory(h), name) != hostHistory(h) { partial := true }
         setHostHistory(h, withoutHistory(hostHistory(h), name))
         commandSatellite(h, DropHistory(name))
         if Some(h) == place() { own := withoutHistory(own, name) }

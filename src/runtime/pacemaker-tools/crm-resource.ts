@@ -121,7 +121,7 @@ async function cleanUp(
 async function fail(resource: string, node: string | undefined, target: Target): Promise<string> {
   if (lineageOf(target.configuration(), resource)[0]?.name !== 'primitive')
     throw new ToolError(exit.invalidParameter, `${resource} is not a primitive, and only a primitive can fail`)
-  if (node === undefined) throw new ToolError(exit.invalidParameter, '--node is required')
+  if (node === undefined) throw new ToolError(exit.usage, '--node is required')
   await target.cluster().ask({ do: 'resources-fail', resource, node })
   return ''
 }

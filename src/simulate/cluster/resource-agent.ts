@@ -78,13 +78,15 @@ export function resourceAgent(
       confirm(world, machine, name)
   }
 
+  // The daemon that has decided this may die before the agent begins.
+  if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
+
   function* steps(): Steps {
     if (resource === undefined) return { code: codes.ok }
     if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
     if (!recurring) machine.revivals.delete(resource)
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
     if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
-    if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
     record(resource, code)

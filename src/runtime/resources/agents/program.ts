@@ -98,6 +98,7 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
   return new Promise(resolve => {
     let ending: 'timed out' | 'cancelled' | undefined
     let stuck: NodeJS.Timeout | undefined
+    let hasEnded = false
     let gone = () => {}
     control.holds(new Promise<void>(done => (gone = done)))
 
@@ -108,7 +109,9 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
       stuck = setTimeout(() => finish({ kind: why, stuck: true }), stuckAfterMs)
     }
     const cancel = () => end('cancelled')
-    const deadlineTimer = setTimeout(() => end('timed out'), Math.max(0, control.until - control.system.clock.now()))
+    // After a stall of this process, timers run before the exit of a child is seen. The event loop polls for that before `setImmediate`.
+    const expire = () => setImmediate(() => hasEnded || end('timed out'))
+    const deadlineTimer = setTimeout(expire, Math.max(0, control.until - control.system.clock.now()))
     control.signal.addEventListener('abort', cancel)
 
     function finish(outcome: Outcome): void {
@@ -122,10 +125,12 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
     }
 
     child.once('error', (error: NodeJS.ErrnoException) => {
+      hasEnded = true
       gone()
       finish(notStarted(error))
     })
     child.once('exit', (code: number | null, signal: string | null) => {
+      hasEnded = true
       gone()
       clearTimeout(deadlineTimer)
       if (ending !== undefined) return finish({ kind: ending, stuck: false })
