@@ -32,6 +32,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Surroundings: () => import('./cluster/models/nodelist.ts').then(one => one.Surroundings),
   NodelistLaws: () => import('./cluster/models/nodelist.ts').then(one => one.NodelistLaws),
   Silence: () => import('./cluster/models/nodelist.ts').then(one => one.Silence),
+  NoSecondStart: () => import('./cluster/models/ordinary-day.ts').then(one => one.NoSecondStart),
   FailureFound: () => import('./cluster/models/ordinary-day.ts').then(one => one.FailureFound),
   GroupAgents: () => import('./cluster/models/recovery.ts').then(one => one.GroupAgents),
   Announcements: () => import('./cluster/models/recovery.ts').then(one => one.Announcements),

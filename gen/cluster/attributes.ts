@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f15f78675d67bfd334844b337de21e37de321bb7069f668c7626d6653f5613e4',
+  hash: '584e5413b00c009dff67646651f05de7fc0e4de8c42de047bcc462a67d8867a5',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/cluster/cleanup.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, emptySet, has, indices, meets, size, union } from '../../src/core/ops.ts'
+import { alter, emptySet, has, indices, intersect, meets, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
@@ -19,6 +19,8 @@ import { withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { defaultOperationTimeout } from '../cluster/steps.ts'
 import type { Cib, Failures, History } from '../policy/cib.ts'
+import { unpackConfiguration } from '../policy/scheduler.ts'
+import { unpackHistory } from '../policy/unpack/history.ts'
 
 /**
  * Cleanups, as with `crm_resource --cleanup` and `--refresh`.
@@ -34,7 +36,7 @@ const { itemAt, min, replaceAt } = partialOps(file)
 /**
  * A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
  * that contains the resource. With `refresh`, resources are probed again even where they have not failed. `task` and `interval` select
- * the failures of one operation. (spec/cluster/cleanup.mu:16)
+ * the failures of one operation. (spec/cluster/cleanup.mu:18)
  */
 export type CleanupRequest = Rec & {
   readonly resource: string | null
@@ -45,7 +47,7 @@ export type CleanupRequest = Rec & {
   readonly interval: number | null
 }
 
-/** spec/cluster/cleanup.mu:50 */
+/** spec/cluster/cleanup.mu:70 */
 export type Agent = Rec & {
   readonly resource: string
   readonly class: string
@@ -84,33 +86,33 @@ const Instance$ = maker<Instance>('name', 'number')
 
 /**
  * The resources that a cleanup covers, or `None` for all. The named one need not be configured any more.
- * (spec/cluster/cleanup.mu:26)
+ * (spec/cluster/cleanup.mu:28)
  */
 export function resourcesOf(cleanup: CleanupRequest, cib: Cib): SortedSet<string> | null {
   const name2 = cleanup.resource ?? ''
   const named = setOf<number>(
-    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '28:57').name === name2),
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '30:57').name === name2),
   )
-  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '29:50')))
+  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '31:50')))
   const below = setOf<string>(
     indices(cib.resources).items.filter(e3 => meets(lineage(cib, e3), roots)).map(
-      e3 => itemAt(cib.resources, e3, '30:17').name
+      e3 => itemAt(cib.resources, e3, '32:17').name
     ),
   )
   return cleanup.resource === null ? null : union(below, setOf<string>([name2]))
 }
 
-/** spec/cluster/cleanup.mu:34 */
+/** spec/cluster/cleanup.mu:36 */
 export function selects(cleanup: CleanupRequest, task: string, interval: number): boolean {
   return (cleanup.task ?? task) === task && (cleanup.interval ?? interval) === interval
 }
 
-/** spec/cluster/cleanup.mu:36 */
+/** spec/cluster/cleanup.mu:38 */
 export function covers(names: SortedSet<string> | null, name2: string): boolean {
   return has(names ?? setOf<string>([name2]), name2)
 }
 
-/** spec/cluster/cleanup.mu:38 */
+/** spec/cluster/cleanup.mu:40 */
 export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet<string> | null): Own {
   return alter(own, {
     failures: new List<Failures>(
@@ -128,8 +130,42 @@ export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet
 }
 
 /**
+ * The inactive resources that a change of the configuration manages again. No monitor has watched them, and an operator may have started
+ * them by hand. The end of maintenance mode does not count, as in Pacemaker: the operator asks for a refresh.
+ * (spec/cluster/cleanup.mu:54)
+ */
+export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<string> {
+  const unmanaged = setOf<string>(
+    unpackConfiguration(before2).resources.items.filter(r => !r.managed && !r.maintenance).map(r => r.name),
+  )
+  if (size(unmanaged) === 0) {
+    return emptySet<string>()
+  }
+  return intersect(
+    unmanaged,
+    setOf<string>(
+      unpackHistory(unpackConfiguration(now)).resources.items.filter(r2 => r2.managed && size(r2.active) === 0).map(
+        r2 => r2.name
+      ),
+    ),
+  )
+}
+
+/**
+ * Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay.
+ * (spec/cluster/cleanup.mu:62)
+ */
+export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
+  return alter(own, {
+    histories: new List<History>(
+      own.histories.items.map(h => has(names, h.name) && !mayRun(h.outcomes) ? alter(h, { cleanedUp: true }) : h),
+    ),
+  })
+}
+
+/**
  * The marked histories of a node whose resource is configured, with the same agent.
- * (spec/cluster/cleanup.mu:53)
+ * (spec/cluster/cleanup.mu:73)
  */
 export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   const marked = new List<History>(own.histories.items.filter(h => h.cleanedUp))
@@ -146,7 +182,7 @@ export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   )
 }
 
-/** spec/cluster/cleanup.mu:63 */
+/** spec/cluster/cleanup.mu:83 */
 export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
@@ -154,7 +190,7 @@ export function instanceOf(h: History): Instance {
 /**
  * The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
  * resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
- * (spec/cluster/cleanup.mu:67)
+ * (spec/cluster/cleanup.mu:87)
  */
 export function ownProbesDue(own: Own, cib: Cib, pinned: SortedSet<string>): List<Job> {
   const configured = markedAndConfigured(own, cib)
@@ -167,11 +203,11 @@ export function ownProbesDue(own: Own, cib: Cib, pinned: SortedSet<string>): Lis
   )
 }
 
-/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:79) */
+/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:99) */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '81:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '101:29'))
     const hidden = markedAndConfigured(own, cib2)
     if (size(hidden) !== 0) {
       cib2 = alter(cib2, {
@@ -179,10 +215,10 @@ export function withoutCleanedUp(cib: Cib): Cib {
           cib2.nodes,
           n,
           withNodeHistory(
-            itemAt(cib2.nodes, n, '85:9'),
+            itemAt(cib2.nodes, n, '105:9'),
             alter(own, { histories: new List<History>(own.histories.items.filter(h => !has(hidden, instanceOf(h)))) }),
           ),
-          '84:7',
+          '104:7',
         ),
       })
     }

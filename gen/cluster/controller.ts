@@ -47,7 +47,15 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
-import { type CleanupRequest, afterCleanup, ownProbesDue, resourcesOf, withoutCleanedUp } from '../cluster/cleanup.ts'
+import {
+  type CleanupRequest,
+  afterCleanup,
+  inactiveAndManagedAgain,
+  ownProbesDue,
+  resourcesOf,
+  withStoppedInDoubt,
+  withoutCleanedUp,
+} from '../cluster/cleanup.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
@@ -753,13 +761,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:183 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(161, probes)
+  state.inherited = x.wrote(163, probes)
 }
 
 /** spec/cluster/controller.mu:184 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(162, alter(state.replica, { cluster }))
+  state.replica = x.wrote(164, alter(state.replica, { cluster }))
 }
 
 /**
@@ -769,15 +777,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(163, emptySet<NodeId>())
+  state.members = x.wrote(165, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(164, installed)
-  state.members = x.wrote(165, all)
+  state.ring = x.wrote(166, installed)
+  state.members = x.wrote(167, all)
 }
 
 /**
@@ -788,11 +796,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    166,
+    168,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(167, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(169, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -805,9 +813,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(168, now !== state.quorate)) return x.refuse(168) // the value is unchanged
-  state.quorate = x.wrote(169, now)
-  if (x.asked(170, has(keysOf(state.reports), self))) {
+  if (!x.asked(170, now !== state.quorate)) return x.refuse(170) // the value is unchanged
+  state.quorate = x.wrote(171, now)
+  if (x.asked(172, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -817,9 +825,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    171,
+    173,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(171)
+  )) return x.refuse(173)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -832,12 +840,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(172, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(173, put(state.reports, from2, report))
-        if (x.asked(174, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(174, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(175, put(state.reports, from2, report))
+        if (x.asked(176, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(175, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(177, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -845,16 +853,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(176, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(177, union(state.doubts, resources))
+      if (x.asked(178, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(179, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(178, has(keysOf(state.reports), from2))) {
+      if (x.asked(180, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          179,
+          181,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '197:53'), { quorate: now })),
         )
         break matched
@@ -862,9 +870,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(180, has(keysOf(state.reports), from2))) {
+      if (x.asked(182, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          181,
+          183,
           put(
             state.reports,
             from2,
@@ -878,9 +886,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(182, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(184, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          183,
+          185,
           put(
             state.reports,
             from2,
@@ -897,23 +905,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(184, from2 === self)) {
-          state.fenced = x.wrote(185, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(186, from2 === self)) {
+          state.fenced = x.wrote(187, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(186, same(theirs3, state.ring))) {
+      if (x.asked(188, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(187, same(theirs4, state.ring))) {
-        if (x.asked(188, fencer === self)) {
+      if (x.asked(189, same(theirs4, state.ring))) {
+        if (x.asked(190, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -921,7 +929,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(189, has(keysOf(state.reports), from2))) {
+      if (x.asked(191, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -952,14 +960,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(190, done2)) {
+      if (x.asked(192, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(191, done3)) {
+      if (x.asked(193, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -971,9 +979,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(192, has(keysOf(state.reports), from2))) {
+      if (x.asked(194, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          193,
+          195,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '225:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -982,15 +990,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(194, same(theirs, state.ring))) {
+      if (x.asked(196, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(195, same(theirs2, state.ring))) {
-        if (x.asked(196, fencer === self)) {
+      if (x.asked(197, same(theirs2, state.ring))) {
+        if (x.asked(198, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -998,18 +1006,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(197, has(keysOf(state.reports), from2))) {
+      if (x.asked(199, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(198, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(200, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        199,
+        201,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1017,8 +1025,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(200, false)
-      state.fresh = x.wrote(201, false)
+      state.waits = x.wrote(202, false)
+      state.fresh = x.wrote(203, false)
       break matched
     }
     {
@@ -1037,12 +1045,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    202,
+    204,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(202)
-  state.own = x.wrote(203, afterResult(x, state.own, job, ending))
+  )) return x.refuse(204)
+  state.own = x.wrote(205, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1052,32 +1060,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(204, done2 && action !== 'on')) {
-    state.fenced = x.wrote(205, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(206, done2 && action !== 'on')) {
+    state.fenced = x.wrote(207, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(206, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(208, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(207, has(state.rebooting, node) && has(state.members, node))) return x.refuse(207)
+  if (!x.asked(209, has(state.rebooting, node) && has(state.members, node))) return x.refuse(209)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(208, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(210, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(209, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(211, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1087,7 +1095,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(210, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(210)
+  if (!x.asked(212, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(212)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1111,7 +1119,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(211, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(213, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1122,14 +1130,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(212, !has(online(x), node2))) {
+      if (x.asked(214, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(213, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(215, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1149,7 +1157,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(214, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(216, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1157,16 +1165,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:75 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(215, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(217, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    216,
+    218,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(217, state.phase === 'Acting')) {
+  if (x.asked(219, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1174,10 +1182,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:81 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(218, !same(written, state.attributes))) return x.refuse(218) // nothing has changed
-  state.attributes = x.wrote(219, written)
+  if (!x.asked(220, !same(written, state.attributes))) return x.refuse(220) // nothing has changed
+  state.attributes = x.wrote(221, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(220, state.phase === 'Acting')) {
+  if (x.asked(222, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1185,22 +1193,24 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
 /** spec/cluster/controller/requests.mu:88 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
+  const before2 = state.replica.cluster.cib
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(221, state.phase === 'Acting')) return x.refuse(221)
+  if (!x.asked(223, state.phase === 'Acting')) return x.refuse(223)
+  probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:93:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:95:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        222,
+        224,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:96:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:96:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -1227,7 +1237,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    223,
+    225,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1248,9 +1258,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(224, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(226, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(225, true)
+  state.held = x.wrote(227, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1261,10 +1271,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(226, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(226)
+  if (!x.asked(228, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(228)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    227,
+    229,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1280,7 +1290,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      228,
+      230,
       hostOf(
         valueAt(
           state.steps,
@@ -1293,7 +1303,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(229, true)
+  state.held = x.wrote(231, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1304,11 +1314,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    230,
+    232,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    231,
+    233,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1332,19 +1342,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(232, state.held || !same(without2, state.unheard))) return x.refuse(232)
-  if (x.asked(233, !same(without2, state.unheard))) {
+  if (!x.asked(234, state.held || !same(without2, state.unheard))) return x.refuse(234)
+  if (x.asked(235, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(234, false)
-  state.unheard = x.wrote(235, without2)
+  state.held = x.wrote(236, false)
+  state.unheard = x.wrote(237, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(236, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(236) // the request is not a shutdown
+  if (!x.asked(238, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(238) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1357,7 +1367,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(237, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(239, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1370,7 +1380,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(238, id === shutdownBarrierId)) return x.refuse(238) // the answer is for the runtime
+  if (!x.asked(240, id === shutdownBarrierId)) return x.refuse(240) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1841,13 +1851,26 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 }
 
 /**
+ * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
+ * (spec/cluster/controller/requests.mu:106)
+ */
+function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
+  const { state } = x
+  if (!x.asked(57, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(58, withStoppedInDoubt(state.own, names))
+  for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
+    setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
+  }
+}
+
+/**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:104)
+ * (spec/cluster/controller/requests.mu:115)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(57, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(58, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(59, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(60, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1856,54 +1879,54 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(59, has(keysOf(before2.hosts), n))) {
+    if (x.asked(61, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:116:36'),
-        'spec/cluster/controller/requests.mu:116:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:127:36'),
+        'spec/cluster/controller/requests.mu:127:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:118:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:129:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:117:9',
+          'spec/cluster/controller/requests.mu:128:9',
         ),
       })
-    } else if (x.asked(60, has(keysOf(state.reports), n))) {
+    } else if (x.asked(62, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:122:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:122:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:133:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:133:48').own,
           ),
-          'spec/cluster/controller/requests.mu:122:9',
+          'spec/cluster/controller/requests.mu:133:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(61, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(63, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      62,
+      64,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:127:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:138:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(63, indexOf(state.steps))
+    state.index = x.wrote(65, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(64, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.replica = x.wrote(66, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
 /**
@@ -1914,13 +1937,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(65, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(67, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    66,
+    68,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(67, true)
+  state.held = x.wrote(69, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -1938,7 +1961,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(68, has(state.remotes, host))) {
+  if (x.asked(70, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -1955,14 +1978,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(69, node === self)) {
+    if (x.asked(71, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(70, node === self)) return // another node shuts down
-    state.own = x.wrote(71, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(72, node === self)) return // another node shuts down
+    state.own = x.wrote(73, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -1973,7 +1996,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(72, true)
+  state.stale = x.wrote(74, true)
 }
 
 /**
@@ -1983,7 +2006,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    73,
+    75,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:36:28'),
@@ -1991,11 +2014,11 @@ function afterEvent(x: ControllerWork): void {
     }),
   )
   advance(x)
-  if (x.asked(74, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(76, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(75, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(77, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2015,27 +2038,27 @@ function afterEvent(x: ControllerWork): void {
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(76, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(77, state.stale)) {
+  if (!x.asked(78, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(79, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(78, !state.held)) return // satellites have yet to report
-  if (x.asked(79, state.stale && !underWay(x))) {
+  if (!x.asked(80, !state.held)) return // satellites have yet to report
+  if (x.asked(81, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(80, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
+  if (x.asked(82, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
     computeTransition(x)
   }
-  if (x.asked(81, state.stale)) {
-    state.due = x.wrote(82, emptySet<number>())
-    state.backlog = x.wrote(83, emptyMap<number, List<number>>())
+  if (x.asked(83, state.stale)) {
+    state.due = x.wrote(84, emptySet<number>())
+    state.backlog = x.wrote(85, emptyMap<number, List<number>>())
   }
-  if (!x.asked(84, !state.stale)) return // actions are in flight
+  if (!x.asked(86, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn = 0; x.asked(85, size(next) !== 0); turn++) {
+  for (let turn = 0; x.asked(87, size(next) !== 0); turn++) {
     round(turn, 100000, 'spec/cluster/controller/transition.mu:67:5')
     for (const id of next.items) {
       admit(x, id)
@@ -2067,9 +2090,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(86, emptySet<number>())
+  state.due = x.wrote(88, emptySet<number>())
   if (x.asked(
-    87,
+    89,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -2087,8 +2110,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:98:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(88, isFull(x, h))) {
-        state.backlog = x.wrote(89, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(90, isFull(x, h))) {
+        state.backlog = x.wrote(91, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2104,10 +2127,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:107:54'))
-  for (let turn = 0; x.asked(90, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(92, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:107:5')
     if (x.asked(
-      91,
+      93,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:10')) &&
         !valueAt(
           state.steps,
@@ -2120,7 +2143,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    92,
+    94,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -2131,12 +2154,12 @@ function refill(x: ControllerWork, host: number): void {
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(93, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(95, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      94,
+      96,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:119:39')),
     )
-    state.steps = x.wrote(95, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(97, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -2145,7 +2168,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:132)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(96, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(98, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:133:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -2178,8 +2201,8 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(97, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(98, requests)
+  if (!x.asked(99, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(100, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2195,64 +2218,64 @@ function computeTransition(x: ControllerWork): void {
   const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
-  state.stale = x.wrote(99, false)
+  state.stale = x.wrote(101, false)
   const assumed = assumingPromoted(cib)
   const transition = runScheduler(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-  state.steps = x.wrote(100, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
-  if (x.asked(101, state.waits)) {
-    state.steps = x.wrote(102, withoutStartupFencing(state.steps, cib))
+  state.steps = x.wrote(102, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
+  if (x.asked(103, state.waits)) {
+    state.steps = x.wrote(104, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(103, size(away) !== 0)) {
-    state.steps = x.wrote(104, independentOf(state.steps, transition.work, away))
+  if (x.asked(105, size(away) !== 0)) {
+    state.steps = x.wrote(106, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(105, !urgent)) {
-    state.steps = x.wrote(106, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(107, !urgent)) {
+    state.steps = x.wrote(108, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(107, urgent || size(state.steps) < count)
+  state.partial = x.wrote(109, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s => s.action)),
     setOf<number>(pairs(state.steps).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
   )
-  if (x.asked(108, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(109, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(110, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(111, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(110, !state.partial)) {
-    state.steps = x.wrote(111, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(112, !state.partial)) {
+    state.steps = x.wrote(113, withReprobes(state.steps, transition.work, state.doubted))
   }
-  state.exposed = x.wrote(112, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(113, indexOf(state.steps))
-  state.due = x.wrote(114, keysOf(state.steps))
-  state.backlog = x.wrote(115, emptyMap<number, List<number>>())
-  state.routes = x.wrote(116, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(117, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(114, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(115, indexOf(state.steps))
+  state.due = x.wrote(116, keysOf(state.steps))
+  state.backlog = x.wrote(117, emptyMap<number, List<number>>())
+  state.routes = x.wrote(118, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(119, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    118,
+    120,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(119, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(120, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:200:10') && !done2)) {
+    state.vacant = x.wrote(121, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(122, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:200:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(121, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(122, true)
-  }
-  if (x.asked(123, stopsSurplusInstance(transition))) {
+  if (x.asked(123, handsOver(transition.work, state.steps))) {
     state.partial = x.wrote(124, true)
+  }
+  if (x.asked(125, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(126, true)
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(125, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(126, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(127, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(128, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(127, barredOn(transition.work, h))
+    state.barred = x.wrote(129, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
 }
@@ -2269,16 +2292,16 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:242:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(128, has(state.remotes, h))) {
+  if (x.asked(130, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(129, route !== null)) {
-    state.doubted = x.wrote(130, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(131, route !== null)) {
+    state.doubted = x.wrote(132, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(131, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(133, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        132,
+        134,
         put(
           state.reports,
           n,
@@ -2289,9 +2312,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(133, h === place(x))) return // another node runs it
-  state.own = x.wrote(134, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(135, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(135, h === place(x))) return // another node runs it
+  state.own = x.wrote(136, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(137, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -2311,19 +2334,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:265:59'))
         : false,
   )
-  if (x.asked(136, hostOf(step) === null || unreachable)) {
+  if (x.asked(138, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(137, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(139, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      138,
+      140,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:272:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(139, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(141, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2336,20 +2359,20 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(140, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(141, withoutMonitor(state.own, job2))
+      if (!x.asked(142, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(143, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(142, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(143, true)
+      if (x.asked(144, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(145, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(144, h3 === place(x))) {
-        state.own = x.wrote(145, withFailuresCleared(state.own, name2))
+      if (x.asked(146, h3 === place(x))) {
+        state.own = x.wrote(147, withFailuresCleared(state.own, name2))
       }
       break matched
     }
@@ -2357,21 +2380,21 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(146, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(147, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(148, true)
+      if (!x.asked(148, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(149, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(150, true)
       }
       setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
       commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(149, h4 === place(x))) {
-        state.own = x.wrote(150, withoutHistory(state.own, name3))
+      if (x.asked(151, h4 === place(x))) {
+        state.own = x.wrote(152, withoutHistory(state.own, name3))
       }
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(151, state.exposed)) {
-        if (x.asked(152, h5 === place(x))) {
+      if (x.asked(153, state.exposed)) {
+        if (x.asked(154, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2381,7 +2404,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        153,
+        155,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -2396,8 +2419,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(154, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(155, true)
+      if (!x.asked(156, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(157, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2417,18 +2440,18 @@ function fire(x: ControllerWork, id: number): void {
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(156, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(157, true)
+  if (x.asked(158, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(159, true)
   }
   // no monitor is pending
-  if (!x.asked(158, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(160, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(159, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(161, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(160, true)
+          state.partial = x.wrote(162, true)
           break matched
         }
       }
@@ -2712,188 +2735,190 @@ const sites: readonly Site[] = [
   /* 54 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 10, text: 'cleaned != hostHistory(h)' },
   /* 55 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
   /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 105, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 106, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'n in keys(before.hosts)' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 121, column: 17, text: 'n in keys(reports)' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 8, text: 'given.hosts != before.hosts' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 127, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 128, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 131, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
-  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 85 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 88 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 90 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
-  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 183, column: 8, text: 'awaitingNodes' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'away != {}' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'not urgent' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'doubted != {}' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'not partial' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 10, text: 'vacant[ticket] and not done' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 202, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 44, text: 'partial := true', field: 'partial' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 43, text: 'partial := true', field: 'partial' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 12, text: 'remotes != {}' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'h in remotes' },
-  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'route != None' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 254, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 270, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 280, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 74, text: 'partial := true', field: 'partial' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 289, column: 12, text: 'Some(h) == place()' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 69, text: 'partial := true', field: 'partial' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 12, text: 'Some(h) == place()' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 151 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 303, column: 29, text: 'exposed' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 43, text: 'Some(h) == place()' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 9, text: 'released := true', field: 'released' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 42, text: 'partial := true', field: 'partial' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 159 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 327, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'partial := true', field: 'partial' },
-  /* 161 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 162 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 172 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
-  /* 173 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 174 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 175 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
-  /* 176 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
-  /* 177 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 178 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
-  /* 179 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 180 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
-  /* 181 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 182 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
-  /* 183 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 184 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
-  /* 185 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 186 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 187 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
-  /* 188 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
-  /* 189 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
-  /* 190 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
-  /* 191 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
-  /* 192 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
-  /* 193 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 194 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 195 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
-  /* 196 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
-  /* 197 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
-  /* 198 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 199 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 200 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 201 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 210 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 211 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 212 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 57 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 108, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 117, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts)' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 139, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 142, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
+  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 87 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 90 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 92 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 98 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
+  /* 99 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 183, column: 8, text: 'awaitingNodes' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'away != {}' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'not urgent' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'doubted != {}' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'not partial' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 10, text: 'vacant[ticket] and not done' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 202, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 44, text: 'partial := true', field: 'partial' },
+  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 43, text: 'partial := true', field: 'partial' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 12, text: 'remotes != {}' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'h in remotes' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'route != None' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 254, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 270, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 280, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 74, text: 'partial := true', field: 'partial' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 289, column: 12, text: 'Some(h) == place()' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 69, text: 'partial := true', field: 'partial' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 12, text: 'Some(h) == place()' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 153 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 303, column: 29, text: 'exposed' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 43, text: 'Some(h) == place()' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 9, text: 'released := true', field: 'released' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 42, text: 'partial := true', field: 'partial' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 161 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 327, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'partial := true', field: 'partial' },
+  /* 163 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 164 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 173 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 174 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
+  /* 175 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 176 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 177 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
+  /* 178 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
+  /* 179 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 180 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
+  /* 181 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 182 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
+  /* 183 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 184 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
+  /* 185 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 186 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
+  /* 187 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 188 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 189 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
+  /* 190 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
+  /* 191 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
+  /* 192 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
+  /* 193 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
+  /* 194 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
+  /* 195 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 196 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 197 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
+  /* 198 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
+  /* 199 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
+  /* 200 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 201 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 202 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 203 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 212 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 214 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3031,7 +3056,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '91b8bf149840cd6d3b843932da80d037d55ca4198fb1269b7e5225ef9d186de8',
+  hash: 'bacb064d7ac8dc9d0633fde366b496c820af76648510c5bfa425d75a798ab0cd',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -810,7 +810,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4e5e9ab819f90ed646c2c721c476fb45ff7e377081af7e5a3a74d8611059d356',
+  hash: '5add17d87f9a8051bd3e0e681a25274433db02b0e51703e5c6713a464a5f8004',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'a9607dd1f2ec037a46d4782887206bb94f3a2f88d62227dbf3900f568ad5315b',
+  hash: '1e9c392f9df17d3a19cc31d97198002f8aa51247a8a32903da39f48da55eaa71',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f74c7a7c8ab8a272e65a53b09f1030d1e8862454ab95b915801e0e6f52cd203e',
+  hash: 'd0d989c7a6843da777cc4d0cc63383b361b22ce9db8d91d6c5ca5581bfec2c61',
   config: settings.fields,
   phases: [],
   state: rules.state,

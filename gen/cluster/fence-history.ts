@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '25a584b40deb5404ce751ad0903c06730d617f221b32d802da5a6bedbdfefa5d',
+  hash: '4df921fc9b12ba61f529f45f1844104a1627931dae57fc2ec2d437b5e038e8b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'a77085e28dc9db0c04551aa738e6ed9cdc0ae27d318a1a1fbd422594f0b86a9d',
+  hash: '359efca6c2b59b9473ca699e7927615617c7460e2b91d9dd2dafda24ced6d46f',
   config: settings.fields,
   phases: [],
   state: rules.state,

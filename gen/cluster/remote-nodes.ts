@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '5f7c0d50d7a60eaa7efb4b654624dc4eba15d6129ffe6e2042024116bd516a26',
+  hash: '2a787a509fc393611acff70b42ce17d36cd6af44a771142f96fd4f2856037e5a',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'b35007746a2a5d0159ee880cc0c2a9dda38e735205f7a426c90d9100c9ef102f',
+  hash: 'c1bd602c4d840cbe675231c86b18b7204755cdb0939317f8090954da65a35a29',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,6 +5,8 @@
 /// `CleanupInFlight` (cluster/models/configuration-changes) and `CleanupOfClone` (cluster/models/ordinary-day) check this.
 
 use policy/cib: Cib, History
+use policy/scheduler: unpackConfiguration
+use policy/unpack/history: unpackHistory
 use cluster/outcomes: Job, NodeHistory, Instance, jobFor, mayRun, nodeHistoryOf, showsFailure, withoutFailures
 use cluster/peers: withNodeHistory
 use cluster/recovery: lineage
@@ -43,6 +45,24 @@ fn afterCleanup(own: NodeHistory, cleanup: CleanupRequest, names: set<text>?): N
         and (cleanup.refresh or exists o in h.entries: showsFailure(o) and selects(cleanup, o.task, o.interval))
         then withoutFailures(h) with { cleanedUp: true }
       else h
+      for h in own.histories
+    ]
+  }
+
+/// The inactive resources that a change of the configuration manages again. No monitor has watched them, and an operator may have started
+/// them by hand. The end of maintenance mode does not count, as in Pacemaker: the operator asks for a refresh.
+fn inactiveAndManagedAgain(before: Cib, now: Cib): set<text> {
+  let unmanaged = { r.name for r in unpackConfiguration(before).resources where not r.managed and not r.maintenance }
+  if unmanaged == {} { return {} }
+  return
+    unmanaged & { r.name for r in unpackHistory(unpackConfiguration(now)).resources where r.managed and r.active == [] }
+}
+
+/// Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay.
+fn withStoppedInDoubt(own: NodeHistory, names: set<text>): NodeHistory =
+  own with {
+    histories: [
+      if h.name in names and not mayRun(h.entries) then h with { cleanedUp: true } else h
       for h in own.histories
     ]
   }

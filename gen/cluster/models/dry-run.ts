@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'f19b9c864a88d380ee233fa0825ddf6285b8a684e4debc32bd32c41a8d9cfe4f',
+  hash: '2f89cd0feab94b876eeeeeb647665519af51d884710c0709f24e8c122d6a4b38',
   config: settings.fields,
   phases: [],
   state: rules.state,

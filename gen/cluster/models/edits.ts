@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'adb10abc41e1641d00c7cbeeb21b8f244ea1ab90b766f3ff55d0b5521e00ccf1',
+  hash: '640d160833cea3da6829001aade156253906c00fdf940b39402da93e53edd11b',
   config: settings.fields,
   phases: [],
   state: rules.state,

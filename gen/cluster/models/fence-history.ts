@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'c166f68b3ec95f33d2af54d46c72d82422f7ff384e6b9acda63b89bc46c41132',
+  hash: '500fe88509a21b15df089f0d2a75476cbdb8a5a81fac21d4b8a63d4de39e67d7',
   config: settings.fields,
   phases: [],
   state: rules.state,

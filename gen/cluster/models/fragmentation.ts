@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'ae841085e9d9900325a4754f96004efc1298b4a5635059c9e8145e98d630f085',
+  hash: 'b1ae26b9dbe02f1bde06338a38802202126269b6daf31e8f2d3856f7f7806c56',
   config: settings.fields,
   phases: [],
   state: rules.state,

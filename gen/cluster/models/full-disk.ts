@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'd52514b2be3b67614d2788ea4a3e651c100140991675bc8d19478cc8dc363eb6',
+  hash: '53df52af90d1f713daa443af8046a30e2f7ce9782b514c58c0bbf2284c3a24f9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -14,7 +14,7 @@ import {
   ignoring,
   takeStep,
 } from '../../../src/core/reduce.ts'
-import type { SortedSet } from '../../../src/core/value.ts'
+import { type SortedSet, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
   type Announce,
@@ -22,9 +22,16 @@ import {
   type CancelRecurring,
   CancelRecurringShape,
   type Cluster,
+  type Execute,
+  ExecuteShape,
+  type Planned,
+  PlannedShape,
+  type Reconfigured,
+  ReconfiguredShape,
 } from '../../cluster/messages.ts'
-import { promotable, sized, withAddress } from '../../cluster/models/cibs.ts'
+import { monitored, promotable, sized, unmanaged, withAddress } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
+import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
 
 /**
  * Checks the fifth guarantee (`cluster/disruptions`) on an ordinary day: operators' commands, and resources that fail, recover, or are
@@ -41,6 +48,132 @@ export function database(count: number): Cluster {
   return withAddress(promotable(sized(count), false))
 }
 
+export interface NoSecondStartConfig {}
+
+export interface NoSecondStartState {
+  readonly leftAlone: boolean
+  readonly startedByHand: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type NoSecondStartGiven = Given<NoSecondStartConfig>
+type NoSecondStartReading = Reading<NoSecondStartConfig, NoSecondStartState>
+type NoSecondStartWork = Work<NoSecondStartConfig, NoSecondStartState>
+
+/** The state before `start`. */
+function freshOfNoSecondStart(): NoSecondStartState {
+  return {
+    leftAlone: false,
+    startedByHand: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfNoSecondStart(state: NoSecondStartState): Open<NoSecondStartState> {
+  return {
+    leftAlone: state.leftAlone,
+    startedByHand: state.startedByHand,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfNoSecondStart(name: string): Reaction<NoSecondStartWork> {
+  return match<string, Reaction<NoSecondStartWork>>(name)
+    .with('start', () => () => {})
+    .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
+    .with('Reconfigured', () => (x, { at }) => onReconfigured(x, at))
+    .with('Activated', () => (x, { at }) => onActivated(x, at))
+    .with('Deactivated', () => (x, { at }) => onDeactivated(x, at))
+    .with('Execute', () => (x, { body, at }) => onExecute(x, body as Execute, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/ordinary-day.mu:62 */
+function onPlanned(x: NoSecondStartWork, { cluster }: Planned, node: NodeId): void {
+  const { state } = x
+  state.leftAlone = x.wrote(0, same(cluster.cib.resources, unmanaged(monitored(sized(1))).cib.resources))
+}
+
+/** spec/cluster/models/ordinary-day.mu:65 */
+function onReconfigured(x: NoSecondStartWork, node: NodeId): void {
+  const { state } = x
+  state.leftAlone = x.wrote(1, false)
+}
+
+/** spec/cluster/models/ordinary-day.mu:66 */
+function onActivated(x: NoSecondStartWork, node: NodeId): void {
+  const { state } = x
+  state.startedByHand = x.wrote(2, state.leftAlone)
+}
+
+/** spec/cluster/models/ordinary-day.mu:67 */
+function onDeactivated(x: NoSecondStartWork, node: NodeId): void {
+  const { state } = x
+  state.startedByHand = x.wrote(3, false)
+}
+
+/** spec/cluster/models/ordinary-day.mu:68 */
+function onExecute(x: NoSecondStartWork, { job }: Execute, node: NodeId): void {
+  const { state } = x
+  if (x.asked(4, job.interval === 0)) {
+    state.leftAlone = x.wrote(5, false)
+  }
+  x.assert(6, 'noSecondStart', job.task !== 'start' || !state.startedByHand)
+}
+
+const settingsOfNoSecondStart: Settings<NoSecondStartConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfNoSecondStart: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 63, column: 5, text: 'leftAlone := cluster.cib.resources == unmanaged(monitored(sized(1))).cib.resources', field: 'leftAlone' },
+  /* 1 */ { kind: 'assign', file, line: 65, column: 29, text: 'leftAlone := false', field: 'leftAlone' },
+  /* 2 */ { kind: 'assign', file, line: 66, column: 26, text: 'startedByHand := leftAlone', field: 'startedByHand' },
+  /* 3 */ { kind: 'assign', file, line: 67, column: 28, text: 'startedByHand := false', field: 'startedByHand' },
+  /* 4 */ { kind: 'if', file, line: 69, column: 8, text: 'job.interval == 0' },
+  /* 5 */ { kind: 'assign', file, line: 69, column: 28, text: 'leftAlone := false', field: 'leftAlone' },
+  /* 6 */ { kind: 'assert', file, line: 70, column: 27, text: 'job.task != "start" or not startedByHand' },
+]
+
+const rulesOfNoSecondStart: Rules<NoSecondStartConfig, NoSecondStartState> = {
+  state: [
+    { name: 'leftAlone', shape: { kind: 'bool' }, durable: false },
+    { name: 'startedByHand', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfNoSecondStart,
+  react: reactOfNoSecondStart,
+  draft: (before, write) => produce<NoSecondStartState, Open<NoSecondStartState>>(before, write),
+}
+
+/**
+ * The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.
+ * (spec/cluster/models/ordinary-day.mu:57)
+ */
+export const NoSecondStart: Machine<NoSecondStartConfig, NoSecondStartState> = {
+  kind: 'monitor',
+  name: 'NoSecondStart',
+  module: 'cluster/models/ordinary-day',
+  hash: 'a9566bfedad51d938df566fa96e005adcdb5934663d2fbed6cdf0e3012a5aa75',
+  config: settingsOfNoSecondStart.fields,
+  phases: [],
+  state: rulesOfNoSecondStart.state,
+  timers: [],
+  receives: [],
+  hears: [PlannedShape, ReconfiguredShape, ActivatedShape, DeactivatedShape, ExecuteShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfNoSecondStart,
+  rules: rulesOfNoSecondStart,
+  configure: (self, given) => configure(settingsOfNoSecondStart, self, given),
+  initial: (context, kept) => firstState(rulesOfNoSecondStart, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfNoSecondStart, context, state, input, watch),
+  quick: quickStep(rulesOfNoSecondStart, copyOfNoSecondStart),
+}
+
 export interface FailureFoundConfig {}
 
 export interface FailureFoundState {
@@ -54,7 +187,7 @@ type FailureFoundReading = Reading<FailureFoundConfig, FailureFoundState>
 type FailureFoundWork = Work<FailureFoundConfig, FailureFoundState>
 
 /** The state before `start`. */
-function fresh(): FailureFoundState {
+function freshOfFailureFound(): FailureFoundState {
   return {
     ever: false,
     cancelled: false,
@@ -63,7 +196,7 @@ function fresh(): FailureFoundState {
 }
 
 /** A state to write to. */
-function copy(state: FailureFoundState): Open<FailureFoundState> {
+function copyOfFailureFound(state: FailureFoundState): Open<FailureFoundState> {
   return {
     ever: state.ever,
     cancelled: state.cancelled,
@@ -72,7 +205,7 @@ function copy(state: FailureFoundState): Open<FailureFoundState> {
 }
 
 /** Which handler takes an input of this name, or why none does. */
-function react(name: string): Reaction<FailureFoundWork> {
+function reactOfFailureFound(name: string): Reaction<FailureFoundWork> {
   return match<string, Reaction<FailureFoundWork>>(name)
     .with('start', () => () => {})
     .with('CancelRecurring', () => (x, { at }) => onCancelRecurring(x, at))
@@ -80,13 +213,13 @@ function react(name: string): Reaction<FailureFoundWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:72 */
+/** spec/cluster/models/ordinary-day.mu:102 */
 function onCancelRecurring(x: FailureFoundWork, node: NodeId): void {
   const { state } = x
   state.cancelled = x.wrote(0, true)
 }
 
-/** spec/cluster/models/ordinary-day.mu:73 */
+/** spec/cluster/models/ordinary-day.mu:103 */
 function onAnnounce(x: FailureFoundWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   matched: {
@@ -103,49 +236,49 @@ function onAnnounce(x: FailureFoundWork, { word: msg }: Announce, node: NodeId):
   }
 }
 
-const settings: Settings<FailureFoundConfig> = {
+const settingsOfFailureFound: Settings<FailureFoundConfig> = {
   fields: [],
   defaults: {},
   requires: [],
 }
 
-const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 72, column: 32, text: 'cancelled := true', field: 'cancelled' },
-  /* 1 */ { kind: 'where', file, line: 74, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
-  /* 2 */ { kind: 'assign', file, line: 75, column: 7, text: 'ever := true', field: 'ever' },
+const sitesOfFailureFound: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 102, column: 32, text: 'cancelled := true', field: 'cancelled' },
+  /* 1 */ { kind: 'where', file, line: 104, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
+  /* 2 */ { kind: 'assign', file, line: 105, column: 7, text: 'ever := true', field: 'ever' },
 ]
 
-const rules: Rules<FailureFoundConfig, FailureFoundState> = {
+const rulesOfFailureFound: Rules<FailureFoundConfig, FailureFoundState> = {
   state: [
     { name: 'ever', shape: { kind: 'bool' }, durable: false },
     { name: 'cancelled', shape: { kind: 'bool' }, durable: false },
   ],
-  fresh,
-  react,
+  fresh: freshOfFailureFound,
+  react: reactOfFailureFound,
   draft: (before, write) => produce<FailureFoundState, Open<FailureFoundState>>(before, write),
 }
 
 /**
  * Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
- * (spec/cluster/models/ordinary-day.mu:67)
+ * (spec/cluster/models/ordinary-day.mu:97)
  */
 export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: 'a0a6294f039263de2d09d22be4dea9b23334165a453f6c3c10967ab8c22ac23d',
-  config: settings.fields,
+  hash: '025c60470072424b7241dd3da2d09c0adde27aee7ba9c2abb81cfcd4d1e67f6d',
+  config: settingsOfFailureFound.fields,
   phases: [],
-  state: rules.state,
+  state: rulesOfFailureFound.state,
   timers: [],
   receives: [],
   hears: [CancelRecurringShape, AnnounceShape],
   sends: [],
   emits: [],
-  sites,
-  rules,
-  configure: (self, given) => configure(settings, self, given),
-  initial: (context, kept) => firstState(rules, context, kept),
-  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy),
+  sites: sitesOfFailureFound,
+  rules: rulesOfFailureFound,
+  configure: (self, given) => configure(settingsOfFailureFound, self, given),
+  initial: (context, kept) => firstState(rulesOfFailureFound, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFailureFound, context, state, input, watch),
+  quick: quickStep(rulesOfFailureFound, copyOfFailureFound),
 }

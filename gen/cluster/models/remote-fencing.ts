@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'b54a4423df2e75e2465fac4ac0a56a4f8d34b5365abdcbb1ed12566ecaa6c11a',
+  hash: '24b39fdd1f6c0fcb9030e4948a550366a204496527719e166c77f3a9bd3050a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

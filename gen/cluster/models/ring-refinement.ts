@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '753d0b4f9479e360ff512f4821371b45ec3beb3aa5c71a5589f77445daa5aba9',
+  hash: '40951b540c94664afeb5da44581a0069301dccb24edac9b3291370cf6a273c22',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'fb0c95b587429b812da343723a9369a272508d61b5dff8234ecf65a70d7625e9',
+  hash: '44875fefb746bd7ecf332c6865cd58cc66d024dde0ff01082363f720fb5db369',
   config: settings.fields,
   phases: [],
   state: rules.state,

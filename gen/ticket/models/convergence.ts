@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '85530b9bb37b39a874c393ece831a63a13f7a0cf63b957077107b37404d0a9e6',
+  hash: '06eec3849e0bc73c7b4729c113e5df9700938f31b6140c8bb3be2513e1a40912',
   config: settings.fields,
   phases: [],
   state: rules.state,

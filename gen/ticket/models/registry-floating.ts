@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '7d088301638687f6c90d10930cab21ebb09385a4a03d2d4a02be35e71f921421',
+  hash: '8908cefed583e3ecd8caf80f7a5307b88475b8bc8c54df927e8d933adf428059',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,7 +8,7 @@ use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, withNodeHistory
 use cluster/progress: indexOf
 use cluster/steps: withHostsRemapped, runScheduler
-use cluster/cleanup: CleanupRequest, afterCleanup, resourcesOf
+use cluster/cleanup: CleanupRequest, afterCleanup, inactiveAndManagedAgain, resourcesOf, withStoppedInDoubt
 use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged, FencingOrdered
 
 part of Controller {
@@ -86,8 +86,10 @@ part of Controller {
   }
 
   on Reconfigured(cluster, changed) {
+    let before = replica.cluster.cib
     configure(cluster, changed)
     when phase == Acting else "the configuration changes only while the controller acts"
+    probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))
     // Record in the replica the probes that each member now starts in `probeInherited`.
     for n, h in cluster.hosts & keys(reports) {
       for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {
@@ -98,6 +100,15 @@ part of Controller {
     probeInherited()
     awaitSatellites(changed != {})
     afterEvent()
+  }
+
+  /// Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
+  routine probeAgain(names: set<text>) {
+    when names != {} else "no resource is in doubt"
+    own := withStoppedInDoubt(own, names)
+    for _, h in replica.cluster.hosts & members {
+      setHostHistory(h, withStoppedInDoubt(hostHistory(h), names))
+    }
   }
 
   /// Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.

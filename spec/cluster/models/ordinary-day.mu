@@ -8,12 +8,12 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: Announce, CancelRecurring, Cluster
+use cluster/messages: Announce, CancelRecurring, Cluster, Execute, Planned, Reconfigured
 use cluster/outcomes: failed
-use cluster/properties: ActiveOnce
+use cluster/properties: ActiveOnce, Activated, Deactivated
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
-use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unpromoted, withAddress,
+use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unmanaged, unpromoted, withAddress,
   withOneInstance
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/dry-run: Forecaster, Preview
@@ -51,6 +51,36 @@ model StartedByHand of ClusterGuarantees {
   }
   sometimes keepsRunning: 1.idle and 1.active and 1.own.failures != [] and Resume in 1.acknowledged
   expect holds, distinct 2_764
+}
+
+/// The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.
+monitor NoSecondStart {
+  state {
+    leftAlone: bool = false
+    startedByHand: bool = false
+  }
+  on Planned(cluster) at node {
+    leftAlone := cluster.cib.resources == unmanaged(monitored(sized(1))).cib.resources
+  }
+  on Reconfigured at node { leftAlone := false }
+  on Activated at node { startedByHand := leftAlone }
+  on Deactivated at node { startedByHand := false }
+  on Execute(job) at node {
+    if job.interval == 0 { leftAlone := false }
+    assert noSecondStart: job.task != "start" or not startedByHand
+  }
+}
+
+/// A cleanup finds the unmanaged resource stopped, so that no monitor sees its start by hand.
+model StartedByHandAfterCleanup of StartedByHand {
+  world {
+    operator Command(wish in { Unmanage, Resume }) at members <= 2
+    operator Command(wish in { Cleanup }) at members <= 1
+    operator Die at members <= 1
+    operator Recover at members <= 1
+  }
+  monitors ActiveOnce, NoNeedlessDisruption, NoSecondStart
+  expect holds, distinct 38_721
 }
 
 /// The parameters change in maintenance mode, and are changed back.

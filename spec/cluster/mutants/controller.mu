@@ -15,7 +15,7 @@ use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryResta
   PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
   ClusterOneFencer, PairFailingNotify
 use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion, FailsBeforeStop,
-  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, StartedByHand
+  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, StartedByHand, StartedByHandAfterCleanup
 use cluster/models/remote: RemoteDiesLeaving
 use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
@@ -385,4 +385,10 @@ mutant JoinsAcrossRings of ControllerWords on WordsInParts {
 mutant TrustsFailedDemotion of Controller on LeaseFailedDemotion {
   change `assumingPromoted(cib)` to `cib`
   caught by deadman
+}
+
+/// A resource that was started by hand while it was unmanaged is not probed when it is managed again.
+mutant TrustsUnmanagedStop of Controller on StartedByHandAfterCleanup {
+  change `probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))` to `probeAgain(inactiveAndManagedAgain(before, before))`
+  caught by noSecondStart
 }

@@ -1,6 +1,6 @@
-import { chmodSync, existsSync, readFileSync } from 'node:fs'
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { agent, bench, operation } from './testing/operations.ts'
 
 const dummy = { provider: 'heartbeat', type: 'Dummy' }
@@ -37,6 +37,18 @@ describe.skipIf(!installed)('ocf:heartbeat:Dummy (package resource-agents)', () 
 })
 
 describe('an agent', () => {
+  test('does not time out if it has exited while the daemon was stalled', async () => {
+    const { executor, folder, script } = bench()
+    script(agent, `touch ${folder}/begun; while [ ! -e ${folder}/go ]; do sleep 0.01; done`)
+    const ended = executor.run(operation('monitor', { timeout: 1500 }))
+    await vi.waitUntil(() => existsSync(`${folder}/begun`), { timeout: 1400, interval: 5 })
+    // A stall that begins after the loop's poll phase lets the timer run before the exit is seen.
+    await new Promise(setImmediate)
+    writeFileSync(`${folder}/go`, '')
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1600)
+    expect(await ended).toMatchObject({ status: 0, code: 0 })
+  })
+
   test('receives all its input in its environment', async () => {
     const { executor, folder, script } = bench()
     script(agent, `env | sort > ${folder}/env; echo "$@" > ${folder}/arguments`)
