@@ -15,7 +15,7 @@ import { knownFaults } from './known-faults.ts'
 
 const suite = 'simulation-mutants'
 /** The minimum number of mutants that must be caught. */
-const pinned = 30
+const pinned = 44
 const seedsPerRange = 100_000
 /** The seeds lie above those of the suite `simulation`, on which the draws are debugged. */
 const seedBase = 10_000_001

@@ -114,6 +114,7 @@ describe('a model as a TLA+ module', () => {
         'Formed3Split',
         'Formed3SplitOn',
         'Formed4Crash',
+        'KnetNoticesRestart',
         'KnetRekey',
         'KnetRestart',
         'KnetShortLife',
