@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'b2c839dd360a8b9d2c534c68f9b30293da2d40ab31f8c9d55c6eb4b86f2e9466',
+  hash: 'f15f78675d67bfd334844b337de21e37de321bb7069f668c7626d6653f5613e4',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

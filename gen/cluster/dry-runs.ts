@@ -208,7 +208,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '9bea0ba26a78e61e92c15ee67facb6dfeb206495b929086e8d00db71be746860',
+  hash: 'a9607dd1f2ec037a46d4782887206bb94f3a2f88d62227dbf3900f568ad5315b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'ffd184e8c1ace0e54989b33d7d1f5c466d4293b990cdcfdd093993e65760b9f5',
+  hash: '25a584b40deb5404ce751ad0903c06730d617f221b32d802da5a6bedbdfefa5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '934fb0f08618d1281711ad58eeab8d90c07539d4f15aec7436d14f0e9cf78126',
+  hash: 'cde087f8f63323de410a3b3225b0c64a3dde99f9fe6dca6bf5a85e6ebf0748e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'f59cc9399aa8eb707830d8162ea25145c36c3c989bae462dbc236d2cc8b9e19c',
+  hash: 'a77085e28dc9db0c04551aa738e6ed9cdc0ae27d318a1a1fbd422594f0b86a9d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '90604dad605a1a43050cb2ab9d579017cf4b05d1ba880ef4c3f3912518849a5f',
+  hash: '5f7c0d50d7a60eaa7efb4b654624dc4eba15d6129ffe6e2042024116bd516a26',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '25d2a5698f61a74c73c0f5b2050fc706676e5b13062a4fca0fc88757840f8b49',
+  hash: 'b35007746a2a5d0159ee880cc0c2a9dda38e735205f7a426c90d9100c9ef102f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -6,7 +6,7 @@ use policy/cib: Cib, OpHistoryEntry
 use policy/unpack/failures: operationOptions
 use policy/scheduler: Transition, schedule
 use policy/scores: infinity
-use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped
+use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped, topOf
 use policy/values: durationValue
 
 /// The action of a step. `host` is a node's index in the CIB.
@@ -112,6 +112,17 @@ fn taskOf(step: Step): text = match step.command {
 }
 fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.command is RunOperation(_, _)]
 
+/// Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
+/// that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
+fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
+  {
+    id: match s.command {
+      RunOperation(_, job) where job.task == "promote" =>
+        s with { after: s.after + { p for p, other in steps where probedResource(other) == Some(job.name) } }
+      _ => s
+    }
+    for id, s in steps
+  }
 /// The resource that a step probes, if it is a probe.
 fn probedResource(step: Step): text? = match step.command {
   RunOperation(_, job) where isProbe(job) => Some(job.name)
@@ -270,4 +281,17 @@ fn expectedExitCode(resource: Resource, interval: int): int {
     None => 0
   }
   return if role == promoted then 8 else if role == stopped then 7 else 0
+}
+
+/// Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
+/// score applies to no other instance, so only a further transition can promote one that takes its place.
+fn stopsSurplusInstance(transition: Transition): bool {
+  let work = transition.work
+  return
+    exists s in transition.synapses:
+      work.actions[s.action].task == Stop
+        and match work.actions[s.action].resource {
+          Some(r) => work.resources[r].removed and work.resources[topOf(work, r)].promotable
+          None => false
+        }
 }

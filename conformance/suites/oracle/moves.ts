@@ -6,6 +6,7 @@ import {
   drawOrder,
   drawPrimitive,
   mayColocate,
+  needsOrder,
   preferences,
   shuffled,
   type Tree,
@@ -44,7 +45,8 @@ export const holds: Moves = [
 
 /** An operator does these while the cluster is kept from acting, but also at other times. */
 export const repairs: Moves = [
-  [3, ({ primitive }) => parameter(primitive, 'label', 'parameter')],
+  // If Pacemaker's transition is aborted after the demotion, it overlooks the changed parameter, and drops the restart.
+  [3, ({ tree, primitive }) => (tree.promotable ? { steps: [] } : parameter(primitive, 'label', 'parameter'))],
   [2, ({ primitive }) => parameter(primitive, 'level', 'reloadable parameter')],
   [3, stopByHand],
   [3, failingMonitor],
@@ -54,7 +56,7 @@ export const repairs: Moves = [
 export const others: Moves = [
   [7, subject => ({ steps: [cleanup(subject)] })],
   [5, failingAction],
-  [2, subject => ({ steps: [tamper(subject, 'start by hand', 'start')], undo: [cleanup(subject)] })],
+  [2, subject => ({ steps: startByHand(subject), undo: [cleanup(subject)] })],
   [2, subject => ({ steps: [tamper(subject, 'crash', 'stop')], undo: [cleanup(subject)] })],
   [2, changedValue],
   [5, placement],
@@ -112,7 +114,13 @@ function tamper({ random, primitive }: Subject, kind: string, change: Change): S
 }
 
 function stopByHand(subject: Subject): Move {
-  return { steps: [tamper(subject, 'crash', 'stop')], undo: [tamper(subject, 'start by hand', 'start')] }
+  return { steps: [tamper(subject, 'crash', 'stop')], undo: startByHand(subject) }
+}
+
+/** Never beyond `clone-max`, since the numbering of the instances would decide which one is stopped. */
+function startByHand(subject: Subject): readonly Step[] {
+  const step = tamper(subject, 'start by hand', 'start')
+  return subject.tree.xml.includes('clone-max') ? [] : [step]
 }
 
 function failingMonitor(subject: Subject): Move {
@@ -139,7 +147,8 @@ function cleanup({ random, tree, node }: Subject): Step {
     ...(id === undefined ? [] : ['-r', id]),
     ...where,
     ...(forced ? ['--force'] : []),
-    ...(verb === 'cleanup' && random.chance(0.1) ? ['-n', 'monitor', '-I', '1s'] : []),
+    // Without a resource, Pacemaker clears the fail counts of all operations.
+    ...(verb === 'cleanup' && random.chance(0.1) && named ? ['-n', 'monitor', '-I', '1s'] : []),
   ]
   const kind = words.includes('-n') ? 'cleanup of an operation' : `${verb} of ${named ? 'a resource' : 'all'}`
   return command(kind, 'crm_resource', `--${verb}`, ...words)
@@ -250,6 +259,7 @@ function addedConstraint({ random, trees }: Subject): Move {
   const [primary, dependent] = [trees[0], trees.at(-1)] as [Tree, Tree]
   const colocates = random.chance(0.6) && mayColocate(dependent, primary)
   const xml = (colocates ? drawColocation : drawOrder)(random, dependent, primary, 'added')
+  if (needsOrder(xml)) return { steps: [] }
   return {
     steps: [create('new constraint', 'constraints', xml)],
     undo: [remove('removed constraint', 'constraints', xml)],

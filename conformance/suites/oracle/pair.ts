@@ -1,7 +1,8 @@
 import path from 'node:path'
+import type { Exit } from '../../lab/command.ts'
 import { compare, type Mismatch } from './compare.ts'
 import { musterDriver, pacemakerDriver } from './driver.ts'
-import { loading, type Scenario } from './scenario.ts'
+import { loading, parameterChangedBy, type Scenario } from './scenario.ts'
 import { Side } from './side.ts'
 
 export interface Difference extends Mismatch {
@@ -39,9 +40,12 @@ export class Pair {
     const [ours, theirs] = await this.#fresh()
     const observe = (ms: number) => Promise.all([ours.observe(ms), theirs.observe(ms)])
     for (const [at, step] of [loading(scenario), ...scenario.steps].entries()) {
+      // Pacemaker would leave the demoted instance with the old value, and a restart by Muster alone is never accepted.
+      if (theirs.hasDemoted(parameterChangedBy(step) ?? '')) continue
       if (!proceed()) break
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)
+      if (isHalfDone(seen[1].exit)) break
       const settled = seen.every(one => one.report)
       const mismatch = compare(...seen) && compare(...(settled ? await observe(patienceMs) : seen))
       const played = { ...scenario, steps: scenario.steps.slice(0, at) }
@@ -68,4 +72,11 @@ export class Pair {
     await Promise.all(this.#sides.map(side => side.start()))
     return this.#sides
   }
+}
+
+/** Whether Pacemaker's tool was killed, or has changed a member's meta-attribute but not its group's. The configurations may then differ. */
+function isHalfDone(exit: Exit | undefined): boolean {
+  return (
+    exit !== undefined && ((!exit.ok && exit.code === undefined) || exit.output.includes('Multiple attributes match'))
+  )
 }

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'f2aae45cfc325fa325613b51cc3533e49afeb19ac50ba8817012ebf3e6930437',
+  hash: 'adb10abc41e1641d00c7cbeeb21b8f244ea1ab90b766f3ff55d0b5521e00ccf1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd732cbb5d6ac238e12f24315c759deaef7b6e09b3800ea10d03002f8504b0cec',
+  hash: 'c166f68b3ec95f33d2af54d46c72d82422f7ff384e6b9acda63b89bc46c41132',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'e4acbd4d127cca6310ef86ab833edf95b871e595057fc53874e07345e02ab61b',
+  hash: 'ae841085e9d9900325a4754f96004efc1298b4a5635059c9e8145e98d630f085',
   config: settings.fields,
   phases: [],
   state: rules.state,

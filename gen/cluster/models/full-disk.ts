@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '16044d3aeb7150fd0c97bc6e1e23f8e8259ecbb35e3b60a6f6b8e9d48311b455',
+  hash: 'd52514b2be3b67614d2788ea4a3e651c100140991675bc8d19478cc8dc363eb6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'dcf7130ac578733d47078b21dda2aa1688a19e027d29bbe6e8bc00157495342c',
+  hash: 'b54a4423df2e75e2465fac4ac0a56a4f8d34b5365abdcbb1ed12566ecaa6c11a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '983496ec2519c68ac4e55dcca9b64b802780012f5a9752574fdf86bc55085e6a',
+  hash: '753d0b4f9479e360ff512f4821371b45ec3beb3aa5c71a5589f77445daa5aba9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '89dc4d7a9b5dae8b3b593a643389a1695e1506d6ec866e669e7faf1b7ac635c1',
+  hash: 'fb0c95b587429b812da343723a9369a272508d61b5dff8234ecf65a70d7625e9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '87d904ef6e0374db9bc45a976aa8c3735ecad0af7461b2c8528ad423453c3ba2',
+  hash: '85530b9bb37b39a874c393ece831a63a13f7a0cf63b957077107b37404d0a9e6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '669ceaf8d1b5ed8870d61660dbd37e281d579a9bef0947bb2e0ca23190035cde',
+  hash: '7d088301638687f6c90d10930cab21ebb09385a4a03d2d4a02be35e71f921421',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,13 +18,13 @@ use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, runScheduler, fencingIn, hostOf, isUnblocked, readySteps, unabortable,
-  withoutDoubtfulStarts
+use cluster/steps: canonicalSteps, promotingAfterProbes, runScheduler, fencingIn, hostOf, isUnblocked, readySteps,
+  stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
-  CancelRecurring, Drain, RemotesSettled, booleanValue, withTransientAttributes, shutdownBarrierId
+  CancelRecurring, Drain, RemotesSettled, booleanValue, nodesBeingRebooted, withTransientAttributes, shutdownBarrierId
 
 part of Controller {
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
@@ -156,7 +156,9 @@ part of Controller {
   fn schedulerInput(given: Cib, away: set<int>): Cib {
     var cib = withoutOldRoutes(withSafeMigrations(asLastReported(given, away)))
     for _, h in replica.cluster.hosts
-      & beingRebooted() {
+      & nodesBeingRebooted(
+        reports
+      ) {
       cib.nodes[h] := withNodeHistory(
         cib.nodes[h],
         withTransientValue(nodeHistoryOf(cib.nodes[h]), "standby", Some(booleanValue(true)))
@@ -176,7 +178,7 @@ part of Controller {
     aborted := false
     let assumed = assumingPromoted(cib)
     let transition = runScheduler(if urgent then assumingActive(assumed) else assumed)
-    let all = afterOpposites(canonicalSteps(transition), cib)
+    let all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
     steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
@@ -198,6 +200,7 @@ part of Controller {
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
     if handsOver(transition.work, steps) { partial := true }
+    if stopsSurplusInstance(transition) { partial := true }
     match place() {
       None => {
         barred := { r.name for r in cib.resources }

@@ -104,7 +104,10 @@ const [unknownStatus, cancelled] = [-2, 1]
  * the last failure.
  */
 function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History): readonly Outcome[] {
-  const current = items.findLast(isActionEntry)
+  // During a probe after a cleanup, the last known state is the better guess.
+  const current =
+    items.findLast(one => isActionEntry(one) && !(one.status === pending && one.task === 'monitor')) ??
+    items.findLast(isActionEntry)
   const isLastFailure = ({ task, interval }: Outcome): boolean =>
     items.some(one => one.latest && one.task === task && one.interval === interval)
   return items.flatMap(one => {
@@ -127,7 +130,8 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
     const code = status === pending ? unknown : outcome.code
     const before = entries[at - 1]
     // A failed action has two entries. Pacemaker recognises them as one action by their equal call ids.
-    const call = before?.latest && before.task === task && before.code === code ? at : at + 1
+    const call =
+      before?.latest && before.task === task && before.interval === interval && before.code === code ? at : at + 1
     const key = `${call}:0:${expected}:${controller}`
     const slot = latest
       ? 'last_failure_0'
