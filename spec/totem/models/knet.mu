@@ -223,7 +223,7 @@ model KnetActive {
   within pings: 1.clock <= 3 and 2.clock <= 3
   always carried: not Deliveries.wasted
   sometimes all: size(Deliveries.delivered) == 2 and 1.usable[2] == [1]
-  expect holds, distinct 9_904
+  expect holds, distinct 14_728
 }
 
 /// One link is used at a time. Messages are lost only between the cut and its detection.
@@ -232,13 +232,13 @@ model KnetPassive of KnetActive {
   nodes hearer { Links { mode: Passive } }
   always carried: Deliveries.wasted implies 0 in 1.unplugged
   monitors Deliveries, OnlyOverLinksThatAreUp
-  expect holds, distinct 7_952
+  expect holds, distinct 11_444
 }
 model KnetRoundRobin of KnetPassive {
   nodes talker { Links { mode: RoundRobin } }
   nodes hearer { Links { mode: RoundRobin } }
   sometimes turned: 1.usable[2] == [1, 0]
-  expect holds, distinct 6_950
+  expect holds, distinct 10_672
 }
 
 monitor OnlyOverLinksThatAreUp {
