@@ -34,6 +34,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Silence: () => import('./cluster/models/nodelist.ts').then(one => one.Silence),
   NoSecondStart: () => import('./cluster/models/ordinary-day.ts').then(one => one.NoSecondStart),
   FailureFound: () => import('./cluster/models/ordinary-day.ts').then(one => one.FailureFound),
+  RecoveredOnce: () => import('./cluster/models/ordinary-day.ts').then(one => one.RecoveredOnce),
   GroupAgents: () => import('./cluster/models/recovery.ts').then(one => one.GroupAgents),
   Announcements: () => import('./cluster/models/recovery.ts').then(one => one.Announcements),
   DeviceSuccess: () => import('./cluster/models/remote-fencing.ts').then(one => one.DeviceSuccess),

@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '584e5413b00c009dff67646651f05de7fc0e4de8c42de047bcc462a67d8867a5',
+  hash: 'ade5f4717a26fd2d05448202b0a7fb10fde914254d0b93951d3aaaa180415595',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

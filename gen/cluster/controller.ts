@@ -169,6 +169,7 @@ import {
   isReprobe,
   migratable,
   routesOf,
+  scheduleWithoutDeadlock,
   withMigrationRoute,
   withReprobes,
   withSafeMigrations,
@@ -2220,7 +2221,7 @@ function computeTransition(x: ControllerWork): void {
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
   state.stale = x.wrote(101, false)
   const assumed = assumingPromoted(cib)
-  const transition = runScheduler(urgent ? assumingActive(assumed) : assumed)
+  const transition = scheduleWithoutDeadlock(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
   state.steps = x.wrote(102, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
   if (x.asked(103, state.waits)) {
@@ -3056,7 +3057,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'bacb064d7ac8dc9d0633fde366b496c820af76648510c5bfa425d75a798ab0cd',
+  hash: 'c86a96344f222fa4db82042d5320545d4fed9e6ec3f7011c74a91365051bf8be',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -810,7 +810,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '5add17d87f9a8051bd3e0e681a25274433db02b0e51703e5c6713a464a5f8004',
+  hash: 'e8dcabe6129a3157603b61f4d6f2c62e934593d4a6c976b4c2416990e71cdfd5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -23,30 +23,31 @@ import {
   type ContactLost,
   ContactLostShape,
 } from '../cluster/disruptions.ts'
-import { type Execute, ExecuteShape } from '../cluster/messages.ts'
+import { type Execute, ExecuteShape, type ParametersCompared, ParametersComparedShape } from '../cluster/messages.ts'
 
 /**
  * The second half of the fifth guarantee (see `cluster/disruptions`): **without faults, a change does what its dry run said.**
  *
  * It assumes that the dry run is made when the cluster is idle, that nothing else changes meanwhile, and that agents set no new promotion
- * scores or attributes.
+ * scores or attributes. It does not cover a change back to the parameters that a resource still runs with: only its node knows those, so
+ * the dry run predicts a restart or reload that does not happen.
  */
 
 const file = 'spec/cluster/dry-runs.mu'
 
-/** An action that changes the role or the parameters of a resource on a node. (spec/cluster/dry-runs.mu:10) */
+/** An action that changes the role or the parameters of a resource on a node. (spec/cluster/dry-runs.mu:11) */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
-/** A dry run has predicted these actions, and the change is about to be made. (spec/cluster/dry-runs.mu:14) */
+/** A dry run has predicted these actions, and the change is about to be made. (spec/cluster/dry-runs.mu:15) */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
 /**
  * Another event than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/dry-runs.mu:16)
+ * (spec/cluster/dry-runs.mu:17)
  */
 export type Interfered = Rec & { readonly kind: 'Interfered' }
 
-/** The cluster is idle again after the change. (spec/cluster/dry-runs.mu:18) */
+/** The cluster is idle again after the change. (spec/cluster/dry-runs.mu:19) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const RoleChangeShape: RecordShape = {
@@ -73,7 +74,7 @@ export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'Change
 
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/dry-runs.mu:11 */
+/** spec/cluster/dry-runs.mu:12 */
 export function changesRole(task: string): boolean {
   return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
 }
@@ -117,57 +118,65 @@ function react(name: string): Reaction<DryRunHoldsWork> {
     .with('ContactLost', () => (x, { at }) => onContactLost(x, at))
     .with('Interfered', () => (x, { at }) => onInterfered(x, at))
     .with('ConditionChanged', () => (x, { body, at }) => onConditionChanged(x, body as ConditionChanged, at))
+    .with('ParametersCompared', () => (x, { body, at }) => onParametersCompared(x, body as ParametersCompared, at))
     .with('Execute', () => (x, { body, at }) => onExecute(x, body as Execute, at))
     .with('ChangeCompleted', () => (x, { at }) => onChangeCompleted(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/dry-runs.mu:26 */
+/** spec/cluster/dry-runs.mu:27 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/dry-runs.mu:31) */
+/** A fault ends the comparison. (spec/cluster/dry-runs.mu:32) */
 function onContactLost(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:32 */
+/** spec/cluster/dry-runs.mu:33 */
 function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:33 */
+/** spec/cluster/dry-runs.mu:34 */
 function onConditionChanged(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/dry-runs.mu:36 */
+/** spec/cluster/dry-runs.mu:37 */
+function onParametersCompared(x: DryRunHoldsWork, { change }: ParametersCompared, node: NodeId): void {
+  if (x.asked(5, change === 'Same')) {
+    forget(x)
+  }
+}
+
+/** spec/cluster/dry-runs.mu:40 */
 function onExecute(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  if (!x.asked(5, state.predicted !== null)) return x.refuse(5) // no dry run covers the action
+  if (!x.asked(6, state.predicted !== null)) return x.refuse(6) // no dry run covers the action
   const actions = state.predicted
   if (actions !== null) {
-    if (!x.asked(6, changesRole(job.task))) return x.refuse(6) // no dry run covers the action
+    if (!x.asked(7, changesRole(job.task))) return x.refuse(7) // no dry run covers the action
     const action = RoleChange$({ node, resource: job.name, task: job.task })
     const precedesStop = job.task === 'demote' && has(actions, alter(action, { task: 'stop' }))
-    x.assert(7, 'onlyAsPredicted', has(actions, action) || precedesStop)
-    state.outstanding = x.wrote(8, without(state.outstanding, setOf<RoleChange>([action])))
+    x.assert(8, 'onlyAsPredicted', has(actions, action) || precedesStop)
+    state.outstanding = x.wrote(9, without(state.outstanding, setOf<RoleChange>([action])))
   } else {}
 }
 
-/** spec/cluster/dry-runs.mu:44 */
+/** spec/cluster/dry-runs.mu:48 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
-  x.assert(9, 'allAsPredicted', size(state.outstanding) === 0)
+  x.assert(10, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:48 */
+/** spec/cluster/dry-runs.mu:52 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -181,16 +190,17 @@ const settings: Settings<DryRunHoldsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 50, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 27, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 28, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 34, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'when', file, line: 37, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 6 */ { kind: 'when', file, line: 37, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'assert', file, line: 41, column: 29, text: 'action in actions or precedesStop' },
-  /* 8 */ { kind: 'assign', file, line: 42, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 9 */ { kind: 'assert', file, line: 45, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 54, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 28, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 29, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 35, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'if', file, line: 38, column: 8, text: 'change == Same' },
+  /* 6 */ { kind: 'when', file, line: 41, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'when', file, line: 41, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 8 */ { kind: 'assert', file, line: 45, column: 29, text: 'action in actions or precedesStop' },
+  /* 9 */ { kind: 'assign', file, line: 46, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 10 */ { kind: 'assert', file, line: 49, column: 28, text: 'outstanding == {}' },
 ]
 
 const rules: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -203,18 +213,26 @@ const rules: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/dry-runs.mu:20 */
+/** spec/cluster/dry-runs.mu:21 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '1e9c392f9df17d3a19cc31d97198002f8aa51247a8a32903da39f48da55eaa71',
+  hash: '3269edbe4e5cf67641506204ac338805d92db434a17a03eae89a794c0faabba8',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [PredictedShape, ContactLostShape, InterferedShape, ConditionChangedShape, ExecuteShape, ChangeCompletedShape],
+  hears: [
+    PredictedShape,
+    ContactLostShape,
+    InterferedShape,
+    ConditionChangedShape,
+    ParametersComparedShape,
+    ExecuteShape,
+    ChangeCompletedShape,
+  ],
   sends: [],
   emits: [],
   sites,

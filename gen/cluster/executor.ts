@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'd0d989c7a6843da777cc4d0cc63383b361b22ce9db8d91d6c5ca5581bfec2c61',
+  hash: '2bc54facd7d8cd04f619e4d86983fc136bde6b2a896a1cada5497a4e2ae8bc2d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '4df921fc9b12ba61f529f45f1844104a1627931dae57fc2ec2d437b5e038e8b1',
+  hash: '202502a094e7288f435f5d44eb3376d94ac904bbbb2cc566971001d53bd5f170',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'cde087f8f63323de410a3b3225b0c64a3dde99f9fe6dca6bf5a85e6ebf0748e2',
+  hash: 'a95a0acc4407c4e5028759c4aca66da54bc7007b610f38eb98b415c6aa2a4fc9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '359efca6c2b59b9473ca699e7927615617c7460e2b91d9dd2dafda24ced6d46f',
+  hash: '2d06b1a37c0b24e2337f40288e897c467decf30a32a5fff0388d09313e6fcc4b',
   config: settings.fields,
   phases: [],
   state: rules.state,

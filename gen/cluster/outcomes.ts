@@ -533,8 +533,11 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
  */
 export function recordAction(history: History, job: Job, result: Outcome): History {
   let history2: History = history
+  const forgetsFailure = job.task === 'demote' && hasRecovered(history2.outcomes)
   const others = new List<Outcome>(
-    history2.outcomes.items.filter(o => !isActionEntry(o) && (o.status === -1 || !isMonitorEntry(o))),
+    history2.outcomes.items.filter(
+      o => !isActionEntry(o) && (o.status === -1 || !isMonitorEntry(o)) && !(o.latest && forgetsFailure)
+    ),
   )
   history2 = alter(history2, { outcomes: append(others, alter(result, { parameters: 'Same' })) })
   history2 = alter(history2, { cleanedUp: false })
@@ -545,9 +548,20 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
 }
 
 /**
+ * Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
+ * recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
+ * (spec/cluster/outcomes.mu:274)
+ */
+export function hasRecovered(entries: List<Outcome>): boolean {
+  const o = last(new List<Outcome>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== -1)))
+  if (o !== null) return !showsFailure(o)
+  return false
+}
+
+/**
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:267)
+ * (spec/cluster/outcomes.mu:283)
  */
 export function completing(begun: Outcome | null, result: Outcome): Outcome {
   if (begun === null) return result
@@ -561,7 +575,7 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
 
 /**
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
- * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:280)
+ * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:296)
  */
 export function provesNothing(history: History, result: Outcome): boolean {
   return history.changedSinceStart !== null &&
@@ -570,7 +584,7 @@ export function provesNothing(history: History, result: Outcome): boolean {
 
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
- * (spec/cluster/outcomes.mu:285)
+ * (spec/cluster/outcomes.mu:301)
  */
 export function withParametersSettled(history: History, result: Outcome): History {
   let history2: History = history
@@ -578,7 +592,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
     return history2
   }
   const change: Change = (result.task === 'compare' && includes(indices(comparisons), result.code)
-    ? itemAt(comparisons, result.code, '288:78')
+    ? itemAt(comparisons, result.code, '304:78')
     : showsFailure(result) ? 'Restarting' : 'Same') as Change
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
@@ -586,7 +600,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
 
 /**
  * Applies the comparison of the last failure, unless the definition has changed again meanwhile.
- * (spec/cluster/outcomes.mu:295)
+ * (spec/cluster/outcomes.mu:311)
  */
 export function withFailureCompared(history: History, result: Outcome): History {
   if (result.parameters !== 'Same') {
@@ -602,10 +616,10 @@ export function withFailureCompared(history: History, result: Outcome): History 
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:304)
+ * (spec/cluster/outcomes.mu:320)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '305:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '321:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -622,12 +636,12 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:319 */
+/** spec/cluster/outcomes.mu:335 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:323) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:339) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -637,7 +651,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
 
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
- * (spec/cluster/outcomes.mu:329)
+ * (spec/cluster/outcomes.mu:345)
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
@@ -651,7 +665,7 @@ export function withoutFailures(h: History): History {
 
 /**
  * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
- * (spec/cluster/outcomes.mu:339)
+ * (spec/cluster/outcomes.mu:355)
  */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -678,7 +692,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:357)
+ * (spec/cluster/outcomes.mu:373)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -687,7 +701,7 @@ export function withoutHistory(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:363 */
+/** spec/cluster/outcomes.mu:379 */
 export function hasConfiguredAgent(h: History, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -696,7 +710,7 @@ export function hasConfiguredAgent(h: History, cib: Cib): boolean {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:367)
+ * (spec/cluster/outcomes.mu:383)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
@@ -705,7 +719,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
 /**
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
- * (spec/cluster/outcomes.mu:372)
+ * (spec/cluster/outcomes.mu:388)
  */
 export function withoutMonitor(own: Own, job: Job): Own {
   const all = outcomesOf(own, job)
@@ -715,16 +729,16 @@ export function withoutMonitor(own: Own, job: Job): Own {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '376:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '392:79')))),
         ),
-        '376:24',
+        '392:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '380:27').latest &&
-    itemAt(current, 1, '380:56').status === 0 &&
-    !showsFailure(itemAt(current, 1, '380:100'))
+    itemAt(current, 0, '396:27').latest &&
+    itemAt(current, 1, '396:56').status === 0 &&
+    !showsFailure(itemAt(current, 1, '396:100'))
   const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
@@ -735,12 +749,12 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** spec/cluster/outcomes.mu:389 */
+/** spec/cluster/outcomes.mu:405 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:392) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:408) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -755,13 +769,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:403)
+ * (spec/cluster/outcomes.mu:419)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:416) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:432) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -770,7 +784,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:422)
+ * (spec/cluster/outcomes.mu:438)
  */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
@@ -778,7 +792,7 @@ export function isSeenRunning(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:426)
+ * (spec/cluster/outcomes.mu:442)
  */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -795,7 +809,7 @@ export function runs(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:437)
+ * (spec/cluster/outcomes.mu:453)
  */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -810,14 +824,14 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:447) */
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:463) */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === 'demote' && showsFailure(o)
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:453) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:469) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

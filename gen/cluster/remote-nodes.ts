@@ -1157,7 +1157,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '2a787a509fc393611acff70b42ce17d36cd6af44a771142f96fd4f2856037e5a',
+  hash: '0d8e08c709ee59ed7b686b5d485b0e029c9b1f6c4e8066ecd696eecf78ba63b9',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'c1bd602c4d840cbe675231c86b18b7204755cdb0939317f8090954da65a35a29',
+  hash: '813e9974d81912747796c6c9481ee26879ff1bf75f892b477ada72a3b18a65d7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -26,12 +26,15 @@ import {
   type Ending,
   type Job,
   type Own,
+  historyOf,
+  isActionEntry,
   isProbe,
   nodeHistoryOf,
   runs,
   sorted,
   withAgentResult,
   withFailuresCleared,
+  withHistory,
   withPendingOperation,
   withoutHistory,
   withoutMonitor,
@@ -415,7 +418,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
   const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
-  const cluster = storeHistory(given2, h, withOperation(history, job, ending, true))
+  const cluster = storeHistory(given2, h, withOperation(keepingReload(history, job), job, ending, true))
   if (job.task === 'stop') {
     return withdrawPromotionScore(cluster, h, job)
   }
@@ -436,11 +439,23 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:224) */
+/**
+ * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
+ * (spec/survival/reaction.mu:224)
+ */
+export function keepingReload(own: Own, job: Job): Own {
+  const history = historyOf(own, job)
+  if (job.task !== 'demote' || !history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')) {
+    return own
+  }
+  return withHistory(own, job, alter(history, { changedSinceStart: 'Reloadable' }))
+}
+
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:233) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '226:16')
+    const node = itemAt(cluster2.cib.nodes, h, '235:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -448,7 +463,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '228:7',
+            '237:7',
           ),
         }),
       })
@@ -459,7 +474,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative score remains.
- * (spec/survival/reaction.mu:234)
+ * (spec/survival/reaction.mu:243)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -468,14 +483,14 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '235:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '244:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '237:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '246:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '235:3',
+        '244:3',
       ),
     }),
   })
@@ -485,7 +500,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:246)
+ * (spec/survival/reaction.mu:255)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -496,13 +511,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '249:14',
+      '258:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '251:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '260:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '252:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '261:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -510,13 +525,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '253:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '262:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '254:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '263:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '253:7',
+            '262:7',
           ),
         }),
       })
@@ -528,7 +543,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:263)
+ * (spec/survival/reaction.mu:272)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -544,11 +559,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '270:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '279:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:274 */
+/** spec/survival/reaction.mu:283 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -1,10 +1,11 @@
 /// The second half of the fifth guarantee (see `cluster/disruptions`): **without faults, a change does what its dry run said.**
 ///
 /// It assumes that the dry run is made when the cluster is idle, that nothing else changes meanwhile, and that agents set no new promotion
-/// scores or attributes.
+/// scores or attributes. It does not cover a change back to the parameters that a resource still runs with: only its node knows those, so
+/// the dry run predicts a restart or reload that does not happen.
 
 use cluster/disruptions: ConditionChanged, ContactLost
-use cluster/messages: Execute
+use cluster/messages: Execute, ParametersCompared
 
 /// An action that changes the role or the parameters of a resource on a node.
 type RoleChange = { node: Node, resource: text, task: text }
@@ -32,6 +33,9 @@ monitor DryRunHolds {
   on Interfered at node { forget() }
   on ConditionChanged(condition) at node {
     if condition == None { forget() }
+  }
+  on ParametersCompared(change) at node {
+    if change == Same { forget() }
   }
   on Execute(job) at node {
     when predicted is Some(actions) and changesRole(job.task) else "no dry run covers the action"

@@ -9,11 +9,13 @@
 use cluster/outcomes: Job, NodeHistory, isObsolete, lastAction, showsFailure, mayRun, outcomesOf,
   withOutdatedParameters, nodeHistoryOf, valueOne, withOutcomes
 use cluster/recovery: lineage
-use cluster/steps: Step, hostOf, jobOf, probedResource, taskOf, withSuccessors
+use cluster/steps: Step, hostOf, jobOf, probedResource, runScheduler, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions/actions: monitorKey
 use cluster/peers: withNodeHistory
 use policy/cib: Cib, History
+use policy/graph/synapses: waitsTransitively
+use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
 use policy/state: SchedulerState, activeNodeOf
 use policy/values: NameValueSet, boolValue
@@ -170,7 +172,26 @@ fn withSafeMigrationsByDigest(cib: Cib): Cib {
       if changed and mayRun(h.entries) { barred := barred + { h.name } }
     }
   }
-  return withoutMigrationOf(withSafeMigrations(cib), barred)
+  let safe = withoutMigrationOf(withSafeMigrations(cib), barred)
+  return if migratable(cib) == {} then safe else withoutMigrationOf(safe, deadlockedMigrations(runScheduler(safe)))
+}
+
+/// The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
+/// restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
+fn deadlockedMigrations(transition: Transition): set<text> {
+  let work = transition.work
+  return {
+    work.resources[work.actions[s.action].resource ?? 0].name
+    for s in transition.synapses
+    where work.actions[s.action].task == MigrateTo and exists a in s.inputs: waitsTransitively(work, a, s.action)
+  }
+}
+
+/// Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
+fn scheduleWithoutDeadlock(cib: Cib): Transition {
+  let transition = runScheduler(cib)
+  let barred = deadlockedMigrations(transition)
+  return if barred == {} then transition else runScheduler(withoutMigrationOf(cib, barred))
 }
 
 fn withoutMigrationOf(cib: Cib, barred: set<text>): Cib {

@@ -256,10 +256,26 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
 
 /// Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
 fn recordAction(inout history: History, job: Job, result: OpHistoryEntry) {
-  let others = [o for o in history.entries where not isActionEntry(o) and (o.status == -1 or not isMonitorEntry(o))]
+  let forgetsFailure = job.task == "demote" and hasRecovered(history.entries)
+  let others = [
+    o
+    for o in history.entries
+    where not isActionEntry(o)
+      and (o.status == -1 or not isMonitorEntry(o))
+      and not (o.isLastFailure and forgetsFailure)
+  ]
   history.entries := append(others, result with { parameters: Same })
   history.cleanedUp := false
   if not mayRun(history.entries) { history := asDefinedBy(history, job) }
+}
+
+/// Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
+/// recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
+fn hasRecovered(
+  entries: list<OpHistoryEntry>
+): bool = match last([o for o in entries where o.isLastFailure or isActionEntry(o) and o.status != -1]) {
+  Some(o) => not showsFailure(o)
+  None => false
 }
 
 /// A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order

@@ -1,8 +1,8 @@
 /// One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
 /// affects it.
 
-use cluster/outcomes: AgentResult, Job, NodeHistory, withAgentResult, withPendingOperation, withFailuresCleared,
-  withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
+use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, NodeHistory, withAgentResult,
+  withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
 use cluster/steps: StepCommand, Step, stepsIn
 use policy/cib: Cib, Promotion
@@ -210,7 +210,7 @@ fn applySuccess(given: ClusterState, h: int, job: Job, survey: Survey): ClusterS
     isProbe(job)
       and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.entries)
   let ending = AgentResult(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
-  let cluster = storeHistory(given, h, withOperation(history, job, ending, true))
+  let cluster = storeHistory(given, h, withOperation(keepingReload(history, job), job, ending, true))
   if job.task == "stop" { return withdrawPromotionScore(cluster, h, job) }
   if job.task != "start" { return cluster }
   if job.type == "remote" { return connectRemote(cluster, job.name) }
@@ -218,6 +218,15 @@ fn applySuccess(given: ClusterState, h: int, job: Job, survey: Survey): ClusterS
     Some(s) where s.promotable => setPromotionScore(cluster, h, job)
     _ => cluster
   }
+}
+
+/// A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
+fn keepingReload(own: NodeHistory, job: Job): NodeHistory {
+  let history = historyOf(own, job)
+  if job.task != "demote" or no o in history.entries: isActionEntry(o) and o.parameters == Reloadable {
+    return own
+  }
+  return withHistory(own, job, history with { changedSinceStart: Some(Reloadable) })
 }
 
 /// Marks the remote node of this name as online.

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { deadlockedMigrations, scheduleWithoutDeadlock } from '../../gen/cluster/migration.ts'
 import { stepsIn } from '../../gen/cluster/steps.ts'
 import { schedule } from '../../gen/policy/scheduler.ts'
 import { alter } from '../core/ops.ts'
@@ -90,6 +91,38 @@ test('without quorum and with the policy demote, an instance that moves is not p
   }
   expect(keys(parts)).toContain('db_promote_0')
   expect(keys({ ...parts, quorate: false })).not.toContain('db_promote_0')
+})
+
+test('without quorum and with the policy demote, an unmanaged primary gets no monitor for the other role', () => {
+  const monitors = `<operations><op id="p" name="monitor" interval="10s" role="Promoted"/>
+<op id="u" name="monitor" interval="11s" role="Unpromoted"/></operations>`
+  const promoted = `<lrm_rsc_op id="db_promote_0" operation="promote" call-id="6" rc-code="0" op-status="0" interval="0"
+ transition-key="2:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>`
+  const scheduled = keys({
+    resources: `<master id="dbs">${pair('meta', 'is-managed', 'false')}${dummy('db', monitors)}</master>`,
+    options: { 'no-quorum-policy': 'demote' },
+    states: { a: runs('db', promoted) },
+    quorate: false,
+  })
+  expect(scheduled).not.toContain('db_monitor_11000')
+})
+
+test('a resource moves by stop and start if its migration would wait for the restart of a clone', () => {
+  const outdated = runs('lock').replace(/op-digest="\w+"/, 'op-digest="0"')
+  const { cib } = decided({
+    resources: `<clone id="locks">${dummy('lock')}</clone>${dummy('vm', pair('meta', 'allow-migrate', 'true'))}`,
+    constraints: '<rsc_order id="o" first="locks" then="vm"/><rsc_location id="l" rsc="vm" node="b" score="9"/>',
+    states: {
+      a: outdated.replace('</lrm_resources></lrm>', runs('vm').replace('<lrm><lrm_resources>', '')),
+      b: outdated,
+    },
+  }).work
+  expect([...deadlockedMigrations(schedule(cib))]).toEqual(['vm'])
+  const tasks = [...stepsIn(scheduleWithoutDeadlock(cib))].flatMap(([, { deed: command }]) =>
+    command.kind === 'Runs' && command.job.name === 'vm' ? [command.job.task] : [],
+  )
+  expect(tasks).toEqual(expect.arrayContaining(['stop', 'start']))
+  expect(tasks).not.toContain('migrate_to')
 })
 
 test('a month in a duration is a calendar month', () => {

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '2f89cd0feab94b876eeeeeb647665519af51d884710c0709f24e8c122d6a4b38',
+  hash: '7ca37e632386f04f7e0f289529aa96064c1df1b4b050bd8fa0676b45f2ee7c38',
   config: settings.fields,
   phases: [],
   state: rules.state,

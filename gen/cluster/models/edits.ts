@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '640d160833cea3da6829001aade156253906c00fdf940b39402da93e53edd11b',
+  hash: 'ce62f089728a3b92f3f0245d0333d23a0e8f2cf23819f923a7496660fe82da0c',
   config: settings.fields,
   phases: [],
   state: rules.state,

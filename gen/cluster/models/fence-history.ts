@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '500fe88509a21b15df089f0d2a75476cbdb8a5a81fac21d4b8a63d4de39e67d7',
+  hash: 'c09fe226ab157bbbec33c0ce12da2340a842ae28ea02340e9e7faa65f42ed55c',
   config: settings.fields,
   phases: [],
   state: rules.state,

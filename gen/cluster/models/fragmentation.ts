@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'b1ae26b9dbe02f1bde06338a38802202126269b6daf31e8f2d3856f7f7806c56',
+  hash: 'cf52b453134387a6303dfe673b678feed9efc110b4b9578e8e84c81d9e7fea4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '53df52af90d1f713daa443af8046a30e2f7ce9782b514c58c0bbf2284c3a24f9',
+  hash: '9fbee7db0083ecdba1eb4546b9640f20eb7ba4f10bdbb39219ebca30d1a5a480',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type ConditionChanged, ConditionChangedShape } from '../../cluster/disruptions.ts'
 import {
   type Announce,
   AnnounceShape,
@@ -157,7 +158,7 @@ export const NoSecondStart: Machine<NoSecondStartConfig, NoSecondStartState> = {
   kind: 'monitor',
   name: 'NoSecondStart',
   module: 'cluster/models/ordinary-day',
-  hash: 'a9566bfedad51d938df566fa96e005adcdb5934663d2fbed6cdf0e3012a5aa75',
+  hash: '3bc79aa77939428f84163217bd2da5f3df2539bb4a76a82ec86fbd955b7fb844',
   config: settingsOfNoSecondStart.fields,
   phases: [],
   state: rulesOfNoSecondStart.state,
@@ -266,7 +267,7 @@ export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: '025c60470072424b7241dd3da2d09c0adde27aee7ba9c2abb81cfcd4d1e67f6d',
+  hash: '986aad65ea3d903268f57e96b769c44b86e796048507f70b2146c070ee1b2165',
   config: settingsOfFailureFound.fields,
   phases: [],
   state: rulesOfFailureFound.state,
@@ -281,4 +282,104 @@ export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   initial: (context, kept) => firstState(rulesOfFailureFound, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfFailureFound, context, state, input, watch),
   quick: quickStep(rulesOfFailureFound, copyOfFailureFound),
+}
+
+export interface RecoveredOnceConfig {}
+
+export interface RecoveredOnceState {
+  readonly hasFailed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type RecoveredOnceGiven = Given<RecoveredOnceConfig>
+type RecoveredOnceReading = Reading<RecoveredOnceConfig, RecoveredOnceState>
+type RecoveredOnceWork = Work<RecoveredOnceConfig, RecoveredOnceState>
+
+/** The state before `start`. */
+function freshOfRecoveredOnce(): RecoveredOnceState {
+  return {
+    hasFailed: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRecoveredOnce(state: RecoveredOnceState): Open<RecoveredOnceState> {
+  return {
+    hasFailed: state.hasFailed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRecoveredOnce(name: string): Reaction<RecoveredOnceWork> {
+  return match<string, Reaction<RecoveredOnceWork>>(name)
+    .with('start', () => () => {})
+    .with('ConditionChanged', () => (x, { body, at }) => onConditionChanged(x, body as ConditionChanged, at))
+    .with('Execute', () => (x, { body, at }) => onExecuteOfRecoveredOnce(x, body as Execute, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/ordinary-day.mu:150 */
+function onConditionChanged(x: RecoveredOnceWork, { condition }: ConditionChanged, node: NodeId): void {
+  const { state } = x
+  state.hasFailed = x.wrote(0, state.hasFailed || condition === null)
+}
+
+/** spec/cluster/models/ordinary-day.mu:151 */
+function onExecuteOfRecoveredOnce(x: RecoveredOnceWork, { job }: Execute, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(1, job.name === 'web')) return x.refuse(1) // it is another resource
+  x.assert(2, 'recoveredOnce', job.task !== 'stop' || state.hasFailed)
+  if (x.asked(3, job.task === 'start')) {
+    state.hasFailed = x.wrote(4, false)
+  }
+}
+
+const settingsOfRecoveredOnce: Settings<RecoveredOnceConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfRecoveredOnce: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 150, column: 44, text: 'hasFailed := hasFailed or condition == None', field: 'hasFailed' },
+  /* 1 */ { kind: 'when', file, line: 152, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
+  /* 2 */ { kind: 'assert', file, line: 153, column: 27, text: 'job.task != "stop" or hasFailed' },
+  /* 3 */ { kind: 'if', file, line: 154, column: 8, text: 'job.task == "start"' },
+  /* 4 */ { kind: 'assign', file, line: 154, column: 30, text: 'hasFailed := false', field: 'hasFailed' },
+]
+
+const rulesOfRecoveredOnce: Rules<RecoveredOnceConfig, RecoveredOnceState> = {
+  state: [
+    { name: 'hasFailed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfRecoveredOnce,
+  react: reactOfRecoveredOnce,
+  draft: (before, write) => produce<RecoveredOnceState, Open<RecoveredOnceState>>(before, write),
+}
+
+/**
+ * `web` is stopped only if it has failed since its start. `NoNeedlessDisruption` accepts the record of any failure that really happened.
+ * (spec/cluster/models/ordinary-day.mu:146)
+ */
+export const RecoveredOnce: Machine<RecoveredOnceConfig, RecoveredOnceState> = {
+  kind: 'monitor',
+  name: 'RecoveredOnce',
+  module: 'cluster/models/ordinary-day',
+  hash: 'fd1d59d284419a3ff80d40f3528dde85931041cddf74423f5224ce916614c10d',
+  config: settingsOfRecoveredOnce.fields,
+  phases: [],
+  state: rulesOfRecoveredOnce.state,
+  timers: [],
+  receives: [],
+  hears: [ConditionChangedShape, ExecuteShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfRecoveredOnce,
+  rules: rulesOfRecoveredOnce,
+  configure: (self, given) => configure(settingsOfRecoveredOnce, self, given),
+  initial: (context, kept) => firstState(rulesOfRecoveredOnce, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRecoveredOnce, context, state, input, watch),
+  quick: quickStep(rulesOfRecoveredOnce, copyOfRecoveredOnce),
 }

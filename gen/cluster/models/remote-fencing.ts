@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '24b39fdd1f6c0fcb9030e4948a550366a204496527719e166c77f3a9bd3050a8',
+  hash: '77cca14a1202c86ac0af26e24c08394583da6d53203f5175de96359ceba7ba0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '40951b540c94664afeb5da44581a0069301dccb24edac9b3291370cf6a273c22',
+  hash: '34a8fb4a3cc8c7ad23bd9c5fa99e8e87aa8e8539d724ef34d0ea686d1d40de02',
   config: settings.fields,
   phases: [],
   state: rules.state,

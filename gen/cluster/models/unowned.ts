@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '44875fefb746bd7ecf332c6865cd58cc66d024dde0ff01082363f720fb5db369',
+  hash: '18dbc58454ed9304ad874a14cecd320e92a7f4666d547a0950fa3de090b37737',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -34,7 +34,7 @@ const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 /** The updated scheduler state, and the action that was found or created. (spec/policy/actions/actions.mu:20) */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
-/** The resource and task at one end of an ordering. (spec/policy/actions/actions.mu:258) */
+/** The resource and task at one end of an ordering. (spec/policy/actions/actions.mu:261) */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
 export const MadeShape: RecordShape = {
@@ -276,18 +276,18 @@ export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
       actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '141:5'), { runnable: true }), '141:5'),
     })
   } else if (options.policy === 'DemoteAll' && hasPromotableRole) {
-    if (resource.next > unpromoted) {
+    if (resource.next > unpromoted && resource.managed) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '143:41'), { next: unpromoted }),
-          '143:41',
+          alter(itemAt(work2.resources, r, '145:7'), { next: unpromoted }),
+          '145:7',
         ),
       })
     }
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '144:5'), { runnable: true }), '144:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '147:5'), { runnable: true }), '147:5'),
     })
   } else if (options.policy === 'Freeze') {
     if (!active(work2, resource) || resource.next > resource.role) {
@@ -295,11 +295,11 @@ export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
         actions: replaceAt(
           work2.actions,
           a,
-          alter(itemAt(work2.actions, a, '147:26'), {
+          alter(itemAt(work2.actions, a, '150:26'), {
             runnable: false,
             reason: QuorumFrozen$({ kind: 'QuorumFrozen' }),
           }),
-          '147:7',
+          '150:7',
         ),
       })
     }
@@ -308,8 +308,8 @@ export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
       actions: replaceAt(
         work2.actions,
         a,
-        alter(itemAt(work2.actions, a, '150:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
-        '150:5',
+        alter(itemAt(work2.actions, a, '153:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
+        '153:5',
       ),
     })
   }
@@ -318,39 +318,39 @@ export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
 
 /**
  * Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.
- * (spec/policy/actions/actions.mu:155)
+ * (spec/policy/actions/actions.mu:158)
  */
 export function active(work: Work_, resource: Resource): boolean {
   return resource.active.items.some(
-    h => itemAt(work.hosts, h, '156:32').unclean || itemAt(work.hosts, h, '156:57').online || !resource.managed
+    h => itemAt(work.hosts, h, '159:32').unclean || itemAt(work.hosts, h, '159:57').online || !resource.managed
   )
 }
 
-/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions/actions.mu:159) */
+/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions/actions.mu:162) */
 export function ensurePseudoAction(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
   const made = ensureAction(given2, r, taskKey(task), null, optional)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '162:3'), { pseudo: true }), '162:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '165:3'), { pseudo: true }), '165:3'),
   })
   if (runnable) {
     const key2 = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '163:17'), { runnable: true }), '163:17'),
+      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '166:17'), { runnable: true }), '166:17'),
     })
   }
   return Made$({ work, action: made.action })
 }
 
-/** spec/policy/actions/actions.mu:167 */
+/** spec/policy/actions/actions.mu:170 */
 export function findNodeAction(work: Work_, key: Key, node: number | null): number | null {
   return get(work.events, Event$({ host: node, key }))
 }
 
 /**
  * Finds or creates a node's load_stopped pseudo-action, which is always required.
- * (spec/policy/actions/actions.mu:171)
+ * (spec/policy/actions/actions.mu:174)
  */
 export function ensureLoadStopped(given2: Work_, h: number): Made {
   const known = findNodeAction(given2, taskKey('Unloaded'), h)
@@ -360,14 +360,14 @@ export function ensureLoadStopped(given2: Work_, h: number): Made {
   }
   let work: Work_ = appendAction(given2, null, taskKey('Unloaded'), h, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '176:3'), { pseudo: true }), '176:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '179:3'), { pseudo: true }), '179:3'),
   })
   return Made$({ work, action: a })
 }
 
 /**
  * Finds or creates the fencing action of a node. It is required if the node can be fenced.
- * (spec/policy/actions/actions.mu:181)
+ * (spec/policy/actions/actions.mu:184)
  */
 export function ensureFencing(given2: Work_, h: number): Made {
   let work: Work_ = given2
@@ -376,55 +376,55 @@ export function ensureFencing(given2: Work_, h: number): Made {
   if (known === null) {
     work = appendAction(work, null, taskKey('Fence'), h, true)
   }
-  const node = itemAt(work.hosts, h, '186:14')
+  const node = itemAt(work.hosts, h, '189:14')
   const usual = node.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '188:3'), { reason: node.cause ?? usual }),
-      '188:3',
+      alter(itemAt(work.actions, a, '191:3'), { reason: node.cause ?? usual }),
+      '191:3',
     ),
   })
   if (mayFence(work, h)) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '189:26'), { optional: false }), '189:26'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '192:26'), { optional: false }), '192:26'),
     })
   }
   return Made$({ work, action: a })
 }
 
-/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions/actions.mu:194) */
+/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions/actions.mu:197) */
 export function setReason(made: Made, cause: Cause): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '196:3'), { reason: cause }), '196:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '199:3'), { reason: cause }), '199:3'),
   })
   return work
 }
 
 /**
  * Adds an ordering relation between two actions, unless they already have one with any of these flags.
- * (spec/policy/actions/actions.mu:203)
+ * (spec/policy/actions/actions.mu:206)
  */
 export function relate(given2: Work_, first2: number, next: number, orderFlags: SortedSet<Bond>): Work_ {
-  const fewer = size(itemAt(given2.after, first2, '205:23')) < size(itemAt(given2.before, next, '205:50'))
-    ? itemAt(given2.after, first2, '205:75')
-    : itemAt(given2.before, next, '205:99')
+  const fewer = size(itemAt(given2.after, first2, '208:23')) < size(itemAt(given2.before, next, '208:50'))
+    ? itemAt(given2.after, first2, '208:75')
+    : itemAt(given2.before, next, '208:99')
   if (size(orderFlags) === 0 ||
     fewer.items.some(
-      t => itemAt(given2.ties, t, '208:7').next === next &&
-        itemAt(given2.ties, t, '209:13').first === first2 &&
-        meets(itemAt(given2.ties, t, '210:13').bonds, orderFlags)
+      t => itemAt(given2.ties, t, '211:7').next === next &&
+        itemAt(given2.ties, t, '212:13').first === first2 &&
+        meets(itemAt(given2.ties, t, '213:13').bonds, orderFlags)
     )) {
     return given2
   }
   const t2 = size(given2.ties)
   let after: List<List<number>> = given2.after
   let before2: List<List<number>> = given2.before
-  after = replaceAt(after, first2, append(itemAt(after, first2, '216:26'), t2), '216:3')
-  before2 = replaceAt(before2, next, append(itemAt(before2, next, '217:26'), t2), '217:3')
+  after = replaceAt(after, first2, append(itemAt(after, first2, '219:26'), t2), '219:3')
+  before2 = replaceAt(before2, next, append(itemAt(before2, next, '220:26'), t2), '220:3')
   return alter(given2, {
     ties: append(given2.ties, Tie$({ first: first2, next, bonds: orderFlags })),
     after,
@@ -434,7 +434,7 @@ export function relate(given2: Work_, first2: number, next: number, orderFlags: 
 
 /**
  * Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
- * (spec/policy/actions/actions.mu:226)
+ * (spec/policy/actions/actions.mu:229)
  */
 export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: SortedSet<Bond>): Work_ {
   return nested(
@@ -446,7 +446,7 @@ export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: S
         orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds: orderFlags })),
       })
       const b = subject(work, next)
-      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '235:32').migratable) {
+      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '238:32').migratable) {
         return work
       }
       const a = subject(work, first2)
@@ -464,11 +464,11 @@ export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: S
       }
       return work
     },
-    '226:1',
+    '229:1',
   )
 }
 
-/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions/actions.mu:248) */
+/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions/actions.mu:251) */
 export function orderTasks(
   work: Work_,
   r: number,
@@ -486,43 +486,43 @@ export function orderTasks(
         orderFlags,
       )
     },
-    '248:1',
+    '251:1',
   )
 }
 
-/** spec/policy/actions/actions.mu:260 */
+/** spec/policy/actions/actions.mu:263 */
 export function subject(work: Work_, end: End): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
     return Subject$({
-      resource: itemAt(work.actions, a, '261:37').resource,
-      task: itemAt(work.actions, a, '261:69').task,
+      resource: itemAt(work.actions, a, '264:37').resource,
+      task: itemAt(work.actions, a, '264:69').task,
     })
   }
   const { resource: r, key } = end
   return Subject$({ resource: r, task: key.task })
 }
 
-/** Whether `s` is an ancestor of `r`. (spec/policy/actions/actions.mu:266) */
+/** Whether `s` is an ancestor of `r`. (spec/policy/actions/actions.mu:269) */
 export function hasAncestor(work: Work_, r: number, s: number): boolean {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '266:68').parent
+      const p = itemAt(work.resources, r, '269:68').parent
       if (p === null) return false
       return p === s || hasAncestor(work, p, s)
     },
-    '266:1',
+    '269:1',
   )
 }
 
 /**
  * Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them.
- * (spec/policy/actions/actions.mu:272)
+ * (spec/policy/actions/actions.mu:275)
  */
 export function orderMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
   return nested(
     () => {
-      const firstMigrates = itemAt(work.resources, r, '273:23').migratable
+      const firstMigrates = itemAt(work.resources, r, '276:23').migratable
       const startStopFlags = firstMigrates ? Bond$After$Unmigrated : Bond$After
       if (task === 'Start' && next === 'Start') {
         const both = firstMigrates ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', Bond$After) : work
@@ -531,7 +531,7 @@ export function orderMigrations(work: Work_, r: number, task: Task, s: number, n
       if (task === 'Promote' && next === 'Start') {
         return orderTasks(work, r, 'Promote', s, 'MigrateTo', Bond$After)
       }
-      const partial = itemAt(work.resources, s, '283:17').migration !== null
+      const partial = itemAt(work.resources, s, '286:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
         const orderFlags = task === 'Stop' ? startStopFlags : Bond$After
         const ahead = orderTasks(work, r, task, s, 'MigrateTo', orderFlags)
@@ -539,6 +539,6 @@ export function orderMigrations(work: Work_, r: number, task: Task, s: number, n
       }
       return work
     },
-    '272:1',
+    '275:1',
   )
 }

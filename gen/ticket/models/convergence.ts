@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '06eec3849e0bc73c7b4729c113e5df9700938f31b6140c8bb3be2513e1a40912',
+  hash: '6ef6332f47e74e329691fc017509b4a6ad94175c593c9974d545d515baad4761',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '8908cefed583e3ecd8caf80f7a5307b88475b8bc8c54df927e8d933adf428059',
+  hash: 'a3fc92d812d6e0afa0e0f0efdc2db66ef0a15cb9ff1cd29c48baef4df70fc436',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -9,8 +9,8 @@ use cluster/outcomes: mayRun, Job, NodeHistory, nodeHistoryOf, sameResource, wit
   withoutHistory, withoutMonitor, busy, cancelsMonitors, isMonitorEntry, isProbe, outcomesOf, withTransientValue
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
-use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, withReprobes, withSafeMigrations,
-  withoutOldRoutes
+use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, scheduleWithoutDeadlock, withReprobes,
+  withSafeMigrations, withoutOldRoutes
 use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
 use cluster/cleanup: ownProbesDue, withoutCleanedUp
@@ -18,7 +18,7 @@ use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, promotingAfterProbes, runScheduler, fencingIn, hostOf, isUnblocked, readySteps,
+use cluster/steps: canonicalSteps, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
   stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
@@ -177,7 +177,7 @@ part of Controller {
     let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
     aborted := false
     let assumed = assumingPromoted(cib)
-    let transition = runScheduler(if urgent then assumingActive(assumed) else assumed)
+    let transition = scheduleWithoutDeadlock(if urgent then assumingActive(assumed) else assumed)
     let all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
     steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }

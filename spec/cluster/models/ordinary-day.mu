@@ -2,7 +2,7 @@
 /// stopped and started by hand. The models derived from `ClusterGuarantees` (cluster/models/combined-faults) check it under faults.
 
 use cluster/controller: Controller
-use cluster/disruptions: NoNeedlessDisruption
+use cluster/disruptions: ConditionChanged, NoNeedlessDisruption
 use cluster/dry-runs: DryRunHolds
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
@@ -140,6 +140,37 @@ model FailsBeforeStop of ClusterGuarantees {
   always countsFailure: 1.idle and 1.foundDead implies 1.own.failures != []
   sometimes fails: 1.foundDead
   expect holds, distinct 188
+}
+
+/// `web` is stopped only if it has failed since its start. `NoNeedlessDisruption` accepts the record of any failure that really happened.
+monitor RecoveredOnce {
+  state {
+    hasFailed: bool = false
+  }
+  on ConditionChanged(condition) at node { hasFailed := hasFailed or condition == None }
+  on Execute(job) at node {
+    when job.name == "web" else "it is another resource"
+    assert recoveredOnce: job.task != "stop" or hasFailed
+    if job.task == "start" { hasFailed := false }
+  }
+}
+
+/// A primary that was recovered is demoted later, and a transition is computed before its new monitor has answered.
+model DemotedAfterRecovery of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: monitoredByRole(database(1)) },
+    Trials { prompt: true },
+    Console { base: unpromoted(monitoredByRole(database(1))) }
+  }
+  world {
+    operator Die at members <= 1
+    operator Fail at members <= 1
+    operator Command(wish in { Resume }) at members <= 2
+  }
+  monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce
+  sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == "demote"
+  expect holds, distinct 4_344
 }
 
 /// The monitor is cancelled for a demotion, which still waits for the address to stop.

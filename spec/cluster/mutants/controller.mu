@@ -15,7 +15,8 @@ use cluster/models/combined-faults: FrozenProbe, StartupOrphan, PairPrimaryResta
   PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown,
   ClusterOneFencer, PairFailingNotify
 use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion, FailsBeforeStop,
-  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, StartedByHand, StartedByHandAfterCleanup
+  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, DemotedAfterRecovery, StartedByHand,
+  StartedByHandAfterCleanup
 use cluster/models/remote: RemoteDiesLeaving
 use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
   GrantAfterReboot
@@ -391,4 +392,10 @@ mutant TrustsFailedDemotion of Controller on LeaseFailedDemotion {
 mutant TrustsUnmanagedStop of Controller on StartedByHandAfterCleanup {
   change `probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))` to `probeAgain(inactiveAndManagedAgain(before, before))`
   caught by noSecondStart
+}
+
+/// After a demotion, a failure that was recovered long ago counts again.
+mutant RevivesFailureOnDemotion of Controller on DemotedAfterRecovery {
+  change `job.task == "demote" and hasRecovered(history.entries)` to `job.task == "" and hasRecovered(history.entries)`
+  caught by recoveredOnce
 }

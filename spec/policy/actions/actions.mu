@@ -140,7 +140,10 @@ fn applyQuorumPolicy(inout work: SchedulerState, a: int, r: int) {
   if options.quorate or options.noQuorumPolicy == Ignore or options.noQuorumPolicy == FenceAll {
     work.actions[a].runnable := true
   } else if options.noQuorumPolicy == DemoteAll and hasPromotableRole {
-    if resource.nextRole > unpromoted { work.resources[r].nextRole := unpromoted }
+    // An unmanaged instance stays promoted. A monitor for the other role would fail, and the instance would later be recovered.
+    if resource.nextRole > unpromoted and resource.managed {
+      work.resources[r].nextRole := unpromoted
+    }
     work.actions[a].runnable := true
   } else if options.noQuorumPolicy == Freeze {
     if not active(work, resource) or resource.nextRole > resource.role {

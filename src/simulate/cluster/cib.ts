@@ -11,6 +11,8 @@ export interface CibFacts {
   readonly root: Element
   /** All primitives except fence devices. */
   readonly primitives: ReadonlyMap<string, Primitive>
+  /** The names of the fence devices. */
+  readonly devices: readonly string[]
   readonly tickets: readonly string[]
   /** Nodes have to unfence themselves before they start anything. */
   readonly unfences: boolean
@@ -62,7 +64,8 @@ export function factsOf(site: SiteSetup): CibFacts {
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
   const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
   const noQuorumPolicy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'
-  return { root, unfences, noQuorumPolicy, primitives, tickets: [...tickets], longestInterval }
+  const devices = entries.flatMap(one => (one.class === 'stonith' ? [one.name] : []))
+  return { root, unfences, noQuorumPolicy, primitives, devices, tickets: [...tickets], longestInterval }
 }
 
 /** This string occurs in a CIB in which the operator has put a node or a resource into maintenance. */

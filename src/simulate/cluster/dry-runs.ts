@@ -123,12 +123,13 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
 }
 
 /** A cleanup covers the whole group or clone. The variants of `crm_resource`, which set `refresh`, have no dry run. */
-function checkedRequest({ primitives }: Site, body: object): CheckedRequest | undefined {
+function checkedRequest({ primitives, devices }: Site, body: object): CheckedRequest | undefined {
   const request = body as Request
   if (request.do === 'resources-configure' || request.do === 'resources-standby') return request
   if (request.do !== 'resources-cleanup' || request.refresh !== undefined) return undefined
   const top = primitives.get(request.resource ?? '')?.top
   const covered = [...primitives].flatMap(([name, one]) => (one.top === (top ?? one.top) ? [name] : []))
+  if (request.resource === undefined) covered.push(...devices)
   return { do: request.do, primitives: covered, ...(request.node !== undefined && { node: request.node }) }
 }
 
