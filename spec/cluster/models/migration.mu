@@ -162,7 +162,7 @@ model MigrationNewAgent of Migration {
   }
   always changeApplied: forall o in room: o.guests == { 2 } implies o.starts == 2
   sometimes live: forall o in room: o.guests == { 2 }
-  expect holds, distinct 174
+  expect holds, distinct 230
 }
 
 /// The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the

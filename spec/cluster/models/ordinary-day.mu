@@ -50,7 +50,7 @@ model StartedByHand of ClusterGuarantees {
     operator Recover at members <= 1
   }
   sometimes keepsRunning: 1.idle and 1.active and 1.own.failures != [] and Resume in 1.acknowledged
-  expect holds, distinct 2_764
+  expect holds, distinct 2_786
 }
 
 /// The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.

@@ -396,6 +396,9 @@ mutant TrustsUnmanagedStop of Controller on StartedByHandAfterCleanup {
 
 /// After a demotion, a failure that was recovered long ago counts again.
 mutant RevivesFailureOnDemotion of Controller on DemotedAfterRecovery {
-  change `job.task == "demote" and hasRecovered(history.entries)` to `job.task == "" and hasRecovered(history.entries)`
+  change `withAgentResult(before, job, ending, isStartFailureFatal())` to `withAgentResult(before, job, ending, isStartFailureFatal())
+    with { histories: [h with { entries: [o for o in outcomesOf(before, job)
+    where o.isLastFailure and h.name == job.name and job.task == "demote"] + h.entries }
+    for h in withAgentResult(before, job, ending, isStartFailureFatal()).histories] }`
   caught by recoveredOnce
 }
