@@ -299,6 +299,11 @@ export interface RemoteNodesState {
   readonly notices: SortedMap<NodeId, SortedMap<Job, Notice>>
   /** Satellites that reconnected while this node was fencing them, and that the device then switched off. */
   readonly switchedOff: SortedSet<NodeId>
+  /**
+   * Satellites whose grace period was recently skipped for that reason. One that boots before its loss is detected reconnects
+   * during each fencing, so skipping it again would repeat the fencing for ever.
+   */
+  readonly graceSkipped: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -348,6 +353,7 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     announcing: false,
     notices: emptyMap<NodeId, SortedMap<Job, Notice>>(),
     switchedOff: emptySet<NodeId>(),
+    graceSkipped: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -383,6 +389,7 @@ function copy(state: RemoteNodesState): Open<RemoteNodesState> {
     announcing: state.announcing,
     notices: state.notices,
     switchedOff: state.switchedOff,
+    graceSkipped: state.graceSkipped,
     armed: state.armed,
   }
 }
@@ -463,6 +470,10 @@ function settle(state: Open<RemoteNodesState>, first: RemoteNodesState): boolean
     state.switchedOff = first.switchedOff
     settled = true
   }
+  if (phase !== 'Tracking' && !same(state.graceSkipped, first.graceSkipped)) {
+    state.graceSkipped = first.graceSkipped
+    settled = true
+  }
   return settled
 }
 
@@ -515,183 +526,183 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:125 */
+/** spec/cluster/remote-nodes.mu:128 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(46, stored !== null)) return x.refuse(46) // no configuration is stored yet
+  if (!x.asked(47, stored !== null)) return x.refuse(47) // no configuration is stored yet
   if (stored !== null) {
-    state.defined = x.wrote(47, stored.current.defined)
+    state.defined = x.wrote(48, stored.current.defined)
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:129 */
+/** spec/cluster/remote-nodes.mu:132 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
-  state.defined = x.wrote(48, stored.current.defined)
-  state.vetted = x.wrote(49, emptySet<NodeId>())
+  state.defined = x.wrote(49, stored.current.defined)
+  state.vetted = x.wrote(50, emptySet<NodeId>())
   // all members store it before they report overdue satellites
-  if (!x.asked(50, state.phase === 'Tracking')) return x.refuse(50)
-  state.revised = x.wrote(51, true)
+  if (!x.asked(51, state.phase === 'Tracking')) return x.refuse(51)
+  state.revised = x.wrote(52, true)
 }
 
-/** spec/cluster/remote-nodes.mu:135 */
+/** spec/cluster/remote-nodes.mu:138 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
-  state.vetted = x.wrote(52, union(state.vetted, nodes))
+  state.vetted = x.wrote(53, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:139 */
+/** spec/cluster/remote-nodes.mu:142 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:140 */
+/** spec/cluster/remote-nodes.mu:143 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
-  state.current = x.wrote(53, ring)
+  state.current = x.wrote(54, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:155 */
+/** spec/cluster/remote-nodes.mu:158 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
-  if (!x.asked(54, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(54)
+  if (!x.asked(55, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(55)
   x.emit(Announce$({
     kind: 'Announce',
     word: Misses$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:159 */
+/** spec/cluster/remote-nodes.mu:162 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   // the message is for another machine, or from an earlier ring
-  if (!x.asked(55, msg.kind === 'Misses')) return x.refuse(55)
+  if (!x.asked(56, msg.kind === 'Misses')) return x.refuse(56)
   if (msg.kind === 'Misses') {
     const { ring, satellites, vetted: theirs } = msg
     // the message is for another machine, or from an earlier ring
-    if (!x.asked(56, same(ring, state.current) && has(state.peers, from2))) return x.refuse(56)
-    state.vouched = x.wrote(57, union(state.vouched, theirs))
-    if (x.asked(58, satellites !== null)) {
+    if (!x.asked(57, same(ring, state.current) && has(state.peers, from2))) return x.refuse(57)
+    state.vouched = x.wrote(58, union(state.vouched, theirs))
+    if (x.asked(59, satellites !== null)) {
       state.agreed = x.wrote(
-        59,
+        60,
         intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
       )
     }
-    state.capable = x.wrote(60, union(state.capable, setOf<NodeId>([from2])))
-    if (x.asked(61, same(state.capable, state.peers))) {
+    state.capable = x.wrote(61, union(state.capable, setOf<NodeId>([from2])))
+    if (x.asked(62, same(state.capable, state.peers))) {
       x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
     }
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:168 */
+/** spec/cluster/remote-nodes.mu:171 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
-  if (x.asked(62, state.phase === 'Dormant')) {
-    x.become(63, 'Tracking')
-    state.overdue = x.wrote(64, state.agreed)
-    state.vetted = x.wrote(65, state.vouched)
-    if (x.asked(66, !same(state.capable, state.peers))) {
+  if (x.asked(63, state.phase === 'Dormant')) {
+    x.become(64, 'Tracking')
+    state.overdue = x.wrote(65, state.agreed)
+    state.vetted = x.wrote(66, state.vouched)
+    if (x.asked(67, !same(state.capable, state.peers))) {
       beginRound(x)
     }
   }
   const added = without(satellites, state.listed)
-  state.listed = x.wrote(67, satellites)
-  state.acts = x.wrote(68, acting)
-  state.grace = x.wrote(69, wait)
-  if (x.asked(70, state.acts || state.overdue !== null)) {
-    state.overdue = x.wrote(71, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
+  state.listed = x.wrote(68, satellites)
+  state.acts = x.wrote(69, acting)
+  state.grace = x.wrote(70, wait)
+  if (x.asked(71, state.acts || state.overdue !== null)) {
+    state.overdue = x.wrote(72, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
     endSession(x, s)
   }
   state.awaited = x.wrote(
-    72,
+    73,
     union(
       intersect(state.awaited, state.listed),
       without(intersect(added, unclean), state.overdue ?? emptySet<NodeId>()),
     ),
   )
-  state.gained = x.wrote(73, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
+  state.gained = x.wrote(74, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:193 */
+/** spec/cluster/remote-nodes.mu:196 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(74, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(75, state.phase === 'Tracking')) return x.refuse(75) // the connection is announced on the next ring
-  state.gained = x.wrote(76, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(75, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(76, state.phase === 'Tracking')) return x.refuse(76) // the connection is announced on the next ring
+  state.gained = x.wrote(77, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:199 */
+/** spec/cluster/remote-nodes.mu:202 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(77, without(state.linked, setOf<NodeId>([satellite])))
+  state.linked = x.wrote(78, without(state.linked, setOf<NodeId>([satellite])))
   // the next ring is only informed of open connections
-  if (!x.asked(78, state.phase === 'Tracking')) return x.refuse(78)
-  state.gained = x.wrote(79, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(80, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  if (!x.asked(79, state.phase === 'Tracking')) return x.refuse(79)
+  state.gained = x.wrote(80, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(81, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:215 */
+/** spec/cluster/remote-nodes.mu:218 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
-  if (!x.asked(81, isCurrentSession(x, satellite, session, self))) return x.refuse(81)
+  if (!x.asked(82, isCurrentSession(x, satellite, session, self))) return x.refuse(82)
   x.emit(Announce$({
     kind: 'Announce',
     word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:234 */
+/** spec/cluster/remote-nodes.mu:237 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Connects') {
       const { ring, gained: opened, broken: closed } = msg
-      if (x.asked(82, same(ring, state.current))) {
+      if (x.asked(83, same(ring, state.current))) {
         connect(x, from2, intersect(opened, state.listed), closed)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite, tenure: session, account: report } = msg
-      if (x.asked(83, isCurrentSession(x, satellite, session, from2))) {
+      if (x.asked(84, isCurrentSession(x, satellite, session, from2))) {
         deliverReport(x, satellite, report)
         break matched
       }
     }
     if (msg.kind === 'Noted') {
       const { ring: ring2 } = msg
-      if (x.asked(84, same(ring2, state.current))) {
-        state.silent = x.wrote(85, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(86, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(87, size(state.silent) === 0)) {
-          state.noting = x.wrote(88, emptySet<NodeId>())
+      if (x.asked(85, same(ring2, state.current))) {
+        state.silent = x.wrote(86, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(87, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(88, size(state.silent) === 0)) {
+          state.noting = x.wrote(89, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (msg.kind === 'GoesOn') {
       const { ring: ring3 } = msg
-      if (x.asked(89, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(90, false)
-        state.excused = x.wrote(91, state.awaited)
+      if (x.asked(90, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(91, false)
+        state.excused = x.wrote(92, state.awaited)
         break matched
       }
     }
     if (msg.kind === 'GivesUp') {
       const { ring: ring4, satellites } = msg
-      if (x.asked(92, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(93, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(93, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(94, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(94, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(95, without(state.awaited, intersect(satellites, state.timed)))
         break matched
       }
     }
@@ -703,68 +714,71 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:346 */
+/** spec/cluster/remote-nodes.mu:349 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(95, has(state.listed, node))) return x.refuse(95) // the node is not a satellite
-  state.switchedOff = x.wrote(96, union(state.switchedOff, setOf<NodeId>([node])))
+  if (!x.asked(96, has(state.listed, node))) return x.refuse(96) // the node is not a satellite
+  // this time the satellite gets its grace period
+  if (!x.asked(97, !has(state.graceSkipped, node))) return x.refuse(97)
+  state.switchedOff = x.wrote(98, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:353 */
+/** spec/cluster/remote-nodes.mu:357 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
-  state.switchedOff = x.wrote(97, emptySet<NodeId>())
+  state.switchedOff = x.wrote(99, emptySet<NodeId>())
+  state.graceSkipped = x.wrote(100, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:364 */
+/** spec/cluster/remote-nodes.mu:373 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(98, self === min(state.peers, '365:18'))) return x.refuse(98)
+  if (!x.asked(101, self === min(state.peers, '374:18'))) return x.refuse(101)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:369 */
+/** spec/cluster/remote-nodes.mu:378 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(99, self === min(state.peers, '370:18'))) return x.refuse(99)
+  if (!x.asked(102, self === min(state.peers, '379:18'))) return x.refuse(102)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:377 */
+/** spec/cluster/remote-nodes.mu:386 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(100, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
+  state.notices = x.wrote(103, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:382)
+ * (spec/cluster/remote-nodes.mu:391)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '385:29').reported && !spared)) {
+  if (x.asked(104, isParentOf(x, node) && valueAt(state.liaisons, node, '394:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '390:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '399:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(102, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(102) // the session continues
-  state.liaisons = x.wrote(103, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(104, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(105, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(105, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(105) // the session continues
+  state.liaisons = x.wrote(106, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(107, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(108, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:401 */
+/** spec/cluster/remote-nodes.mu:410 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -773,7 +787,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive,
   )
 }
 
-/** spec/cluster/remote-nodes.mu:144 */
+/** spec/cluster/remote-nodes.mu:147 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -786,7 +800,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:207) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:210) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
@@ -802,16 +816,16 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:262)
+ * (`opened`). (spec/cluster/remote-nodes.mu:265)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '264:10').parent === parent)) {
+    if (x.asked(9, valueAt(state.liaisons, s, '267:10').parent === parent)) {
       endSession(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '266:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '269:15'))
   for (const s2 of opened.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -831,17 +845,17 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:278) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:281) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '279:10').reported)) return // the satellite had not reported
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '282:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:284)
+ * (spec/cluster/remote-nodes.mu:287)
  */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
@@ -850,16 +864,16 @@ function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:291) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:294) */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '293:33').reported)) {
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '296:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '294:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '297:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -868,7 +882,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '301:33'))
+          x.arm(patience, delay(state.grace, '304:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -876,13 +890,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(28, valueAt(state.liaisons, satellite, '304:36').reported)) {
+      if (x.asked(28, valueAt(state.liaisons, satellite, '307:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '309:28').reported)) {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '312:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -896,7 +910,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
- * disk. (spec/cluster/remote-nodes.mu:316)
+ * disk. (spec/cluster/remote-nodes.mu:319)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -910,7 +924,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:327)
+ * outstanding. (spec/cluster/remote-nodes.mu:330)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -924,7 +938,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '334:7'))
+    x.arm(patience, delay(state.grace, '337:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -944,26 +958,28 @@ function review(x: RemoteNodesWork): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:357)
+ * once. (spec/cluster/remote-nodes.mu:364)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
   const lost = without(intersect(state.switchedOff, state.timed), keysOf(state.liaisons))
   if (!x.asked(44, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
   state.switchedOff = x.wrote(45, without(state.switchedOff, lost))
+  state.graceSkipped = x.wrote(46, union(state.graceSkipped, lost))
+  x.arm(suspicion, 30000)
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:222) */
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:225) */
 function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:230 */
+/** spec/cluster/remote-nodes.mu:233 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '230:80').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '233:80').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -973,112 +989,115 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 145, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 146, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 147, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 148, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 149, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 208, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 6 */ { kind: 'assign', file, line: 210, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 211, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 212, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 264, column: 10, text: 'remoteSessions[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 266, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 268, column: 10, text: 's in keys(remoteSessions)' },
-  /* 12 */ { kind: 'assign', file, line: 269, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 271, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 14 */ { kind: 'assign', file, line: 272, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 273, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 279, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 17 */ { kind: 'assign', file, line: 280, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 286, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 287, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 293, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 294, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 295, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 296, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 297, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 299, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 299, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 301, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 304, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 309, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 317, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 318, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 319, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 320, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 329, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 330, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 331, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 332, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 333, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 338, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 340, column: 8, text: 'excusable and not resumePending' },
-  /* 41 */ { kind: 'if', file, line: 341, column: 8, text: 'resumePending and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 342, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 343, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 359, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 45 */ { kind: 'assign', file, line: 360, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 46 */ { kind: 'when', file, line: 126, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 47 */ { kind: 'assign', file, line: 127, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 48 */ { kind: 'assign', file, line: 130, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 49 */ { kind: 'assign', file, line: 131, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 50 */ { kind: 'when', file, line: 132, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 51 */ { kind: 'assign', file, line: 133, column: 5, text: 'revised := true', field: 'revised' },
-  /* 52 */ { kind: 'assign', file, line: 135, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 53 */ { kind: 'assign', file, line: 142, column: 5, text: 'current := ring', field: 'current' },
-  /* 54 */ { kind: 'when', file, line: 156, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 55 */ { kind: 'when', file, line: 160, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 56 */ { kind: 'when', file, line: 160, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 57 */ { kind: 'assign', file, line: 162, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 58 */ { kind: 'if', file, line: 163, column: 8, text: 'satellites != None' },
-  /* 59 */ { kind: 'assign', file, line: 163, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 60 */ { kind: 'assign', file, line: 164, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 61 */ { kind: 'if', file, line: 165, column: 8, text: 'capable == peers' },
-  /* 62 */ { kind: 'if', file, line: 169, column: 8, text: 'phase == Dormant' },
-  /* 63 */ { kind: 'assign', file, line: 170, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 64 */ { kind: 'assign', file, line: 171, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 65 */ { kind: 'assign', file, line: 172, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 66 */ { kind: 'if', file, line: 175, column: 10, text: 'capable != peers' },
-  /* 67 */ { kind: 'assign', file, line: 178, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 68 */ { kind: 'assign', file, line: 179, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 69 */ { kind: 'assign', file, line: 180, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 70 */ { kind: 'if', file, line: 181, column: 8, text: 'acts or overdue != None' },
-  /* 71 */ { kind: 'assign', file, line: 181, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 72 */ { kind: 'assign', file, line: 186, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 73 */ { kind: 'assign', file, line: 187, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 74 */ { kind: 'assign', file, line: 194, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 75 */ { kind: 'when', file, line: 195, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 76 */ { kind: 'assign', file, line: 196, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 77 */ { kind: 'assign', file, line: 200, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 78 */ { kind: 'when', file, line: 201, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 79 */ { kind: 'assign', file, line: 202, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 80 */ { kind: 'assign', file, line: 203, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 81 */ { kind: 'when', file, line: 216, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 82 */ { kind: 'where', file, line: 236, column: 53, text: 'ring == current' },
-  /* 83 */ { kind: 'where', file, line: 237, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 84 */ { kind: 'where', file, line: 241, column: 29, text: 'ring == current' },
-  /* 85 */ { kind: 'assign', file, line: 242, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 86 */ { kind: 'assign', file, line: 243, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 87 */ { kind: 'if', file, line: 244, column: 12, text: 'silent == {}' },
-  /* 88 */ { kind: 'assign', file, line: 244, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 89 */ { kind: 'where', file, line: 246, column: 43, text: 'ring == current and resumePending' },
-  /* 90 */ { kind: 'assign', file, line: 247, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 91 */ { kind: 'assign', file, line: 248, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 92 */ { kind: 'where', file, line: 250, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 93 */ { kind: 'assign', file, line: 252, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 94 */ { kind: 'assign', file, line: 253, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 95 */ { kind: 'when', file, line: 347, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 96 */ { kind: 'assign', file, line: 348, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 97 */ { kind: 'assign', file, line: 353, column: 36, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 98 */ { kind: 'when', file, line: 365, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 99 */ { kind: 'when', file, line: 370, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 100 */ { kind: 'assign', file, line: 378, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 101 */ { kind: 'if', file, line: 385, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 102 */ { kind: 'when', file, line: 393, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 103 */ { kind: 'assign', file, line: 394, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 104 */ { kind: 'assign', file, line: 395, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 105 */ { kind: 'assign', file, line: 396, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 148, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 149, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 150, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 151, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 152, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 211, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 6 */ { kind: 'assign', file, line: 213, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 214, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 215, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 267, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 269, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 271, column: 10, text: 's in keys(remoteSessions)' },
+  /* 12 */ { kind: 'assign', file, line: 272, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 274, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 14 */ { kind: 'assign', file, line: 275, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 276, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 282, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 17 */ { kind: 'assign', file, line: 283, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 289, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 290, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 296, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 297, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 298, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 299, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 300, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 302, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 302, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 304, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 307, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 312, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 320, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 321, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 322, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 323, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 332, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 333, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 334, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 335, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 336, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 341, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 343, column: 8, text: 'excusable and not resumePending' },
+  /* 41 */ { kind: 'if', file, line: 344, column: 8, text: 'resumePending and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 345, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 346, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 366, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 45 */ { kind: 'assign', file, line: 367, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 46 */ { kind: 'assign', file, line: 368, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 47 */ { kind: 'when', file, line: 129, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 48 */ { kind: 'assign', file, line: 130, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 49 */ { kind: 'assign', file, line: 133, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 50 */ { kind: 'assign', file, line: 134, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 51 */ { kind: 'when', file, line: 135, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 52 */ { kind: 'assign', file, line: 136, column: 5, text: 'revised := true', field: 'revised' },
+  /* 53 */ { kind: 'assign', file, line: 138, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 54 */ { kind: 'assign', file, line: 145, column: 5, text: 'current := ring', field: 'current' },
+  /* 55 */ { kind: 'when', file, line: 159, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 56 */ { kind: 'when', file, line: 163, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 57 */ { kind: 'when', file, line: 163, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 58 */ { kind: 'assign', file, line: 165, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 59 */ { kind: 'if', file, line: 166, column: 8, text: 'satellites != None' },
+  /* 60 */ { kind: 'assign', file, line: 166, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 61 */ { kind: 'assign', file, line: 167, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 62 */ { kind: 'if', file, line: 168, column: 8, text: 'capable == peers' },
+  /* 63 */ { kind: 'if', file, line: 172, column: 8, text: 'phase == Dormant' },
+  /* 64 */ { kind: 'assign', file, line: 173, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 65 */ { kind: 'assign', file, line: 174, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 66 */ { kind: 'assign', file, line: 175, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 67 */ { kind: 'if', file, line: 178, column: 10, text: 'capable != peers' },
+  /* 68 */ { kind: 'assign', file, line: 181, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 69 */ { kind: 'assign', file, line: 182, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 70 */ { kind: 'assign', file, line: 183, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 71 */ { kind: 'if', file, line: 184, column: 8, text: 'acts or overdue != None' },
+  /* 72 */ { kind: 'assign', file, line: 184, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 73 */ { kind: 'assign', file, line: 189, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 74 */ { kind: 'assign', file, line: 190, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 75 */ { kind: 'assign', file, line: 197, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 76 */ { kind: 'when', file, line: 198, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 77 */ { kind: 'assign', file, line: 199, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 78 */ { kind: 'assign', file, line: 203, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 79 */ { kind: 'when', file, line: 204, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 80 */ { kind: 'assign', file, line: 205, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 81 */ { kind: 'assign', file, line: 206, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 82 */ { kind: 'when', file, line: 219, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 83 */ { kind: 'where', file, line: 239, column: 53, text: 'ring == current' },
+  /* 84 */ { kind: 'where', file, line: 240, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 85 */ { kind: 'where', file, line: 244, column: 29, text: 'ring == current' },
+  /* 86 */ { kind: 'assign', file, line: 245, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 87 */ { kind: 'assign', file, line: 246, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 88 */ { kind: 'if', file, line: 247, column: 12, text: 'silent == {}' },
+  /* 89 */ { kind: 'assign', file, line: 247, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 90 */ { kind: 'where', file, line: 249, column: 43, text: 'ring == current and resumePending' },
+  /* 91 */ { kind: 'assign', file, line: 250, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 92 */ { kind: 'assign', file, line: 251, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 93 */ { kind: 'where', file, line: 253, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 94 */ { kind: 'assign', file, line: 255, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 95 */ { kind: 'assign', file, line: 256, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 96 */ { kind: 'when', file, line: 350, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 97 */ { kind: 'when', file, line: 351, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 98 */ { kind: 'assign', file, line: 352, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 99 */ { kind: 'assign', file, line: 358, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 100 */ { kind: 'assign', file, line: 359, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 101 */ { kind: 'when', file, line: 374, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 102 */ { kind: 'when', file, line: 379, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 103 */ { kind: 'assign', file, line: 387, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 104 */ { kind: 'if', file, line: 394, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 105 */ { kind: 'when', file, line: 402, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 106 */ { kind: 'assign', file, line: 403, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 107 */ { kind: 'assign', file, line: 404, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 108 */ { kind: 'assign', file, line: 405, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1120,6 +1139,7 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
       phases: ['Tracking'],
     },
     { name: 'switchedOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
+    { name: 'graceSkipped', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
   ],
   fresh,
   react,
@@ -1157,7 +1177,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '0d8e08c709ee59ed7b686b5d485b0e029c9b1f6c4e8066ecd696eecf78ba63b9',
+  hash: '93d912b319bf42136e3333d358b45d1e4ca07c91e13ff97c8cebbef4846e2656',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

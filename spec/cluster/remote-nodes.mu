@@ -114,6 +114,9 @@ machine RemoteNodes {
     notices: map<Node, map<Job, RecoveryHint>> = {}
     /// Satellites that reconnected while this node was fencing them, and that the device then switched off.
     switchedOff: set<Node> = {}
+    /// Satellites whose grace period was recently skipped for that reason. One that boots before its loss is detected reconnects
+    /// during each fencing, so skipping it again would repeat the fencing for ever.
+    graceSkipped: set<Node> = {}
   }
   /// The grace period.
   timer gracePeriod as "patience" = 20s
@@ -345,12 +348,16 @@ machine RemoteNodes {
 
   on SwitchedOffLate(node) in Tracking {
     when node in listed else "the node is not a satellite"
+    when node not in graceSkipped else "this time the satellite gets its grace period"
     switchedOff := switchedOff + { node }
     arm switchOffExpiry
     skipGrace()
   }
   ignore SwitchedOffLate in Dormant because "the next ring gives every satellite a grace period"
-  on switchOffExpiry in Tracking { switchedOff := {} }
+  on switchOffExpiry in Tracking {
+    switchedOff := {}
+    graceSkipped := {}
+  }
 
   /// Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
   /// once.
@@ -358,6 +365,8 @@ machine RemoteNodes {
     let lost = switchedOff & timed - keys(remoteSessions)
     when lost != {} else "no satellite that was switched off is in its grace period"
     switchedOff := switchedOff - lost
+    graceSkipped := graceSkipped + lost
+    arm switchOffExpiry
     emit Announce(msg: GracePeriodOver(ring: current, satellites: lost))
   }
 
