@@ -390,13 +390,15 @@ mutant TrustsFailedDemotion of Controller on LeaseFailedDemotion {
 
 /// A resource that was started by hand while it was unmanaged is not probed when it is managed again.
 mutant TrustsUnmanagedStop of Controller on StartedByHandAfterCleanup {
-  change `probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))` to `probeAgain(inactiveAndManagedAgain(before, before))`
+  change `probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))` to `probeAgain(
+    inactiveAndManagedAgain(before, before))`
   caught by noSecondStart
 }
 
 /// After a demotion, a failure that was recovered long ago counts again.
 mutant RevivesFailureOnDemotion of Controller on DemotedAfterRecovery {
-  change `withAgentResult(before, job, ending, isStartFailureFatal())` to `withAgentResult(before, job, ending, isStartFailureFatal())
+  change `withAgentResult(before, job, ending, isStartFailureFatal())` to `withAgentResult(
+    before, job, ending, isStartFailureFatal())
     with { histories: [h with { entries: [o for o in outcomesOf(before, job)
     where o.isLastFailure and h.name == job.name and job.task == "demote"] + h.entries }
     for h in withAgentResult(before, job, ending, isStartFailureFatal()).histories] }`

@@ -30,6 +30,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     ring: rec({ rep: 1, seq: 1 }),
     members: setOf([1]),
     vacant: mapOf([]),
+    reports: mapOf([]),
     attributes: mapOf([]),
     quorate: false,
   }

@@ -31,7 +31,7 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     steps: mapOf([]),
     members: setOf([1, 2]),
     attributes: mapOf([]),
-    reports: mapOf([[1, rec({})]] as const),
+    reports: mapOf([[1, rec({ rebooting: mapOf([]), since: 0 })]] as const),
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)
@@ -185,4 +185,13 @@ test('a member that this node has fenced is offline before the next ring', () =>
   const online = [alpha, beta].map(one => asOnline(one, emptyHistory))
   const stateWith = (...fenced: number[]) => statusOf(online, {}, { fenced: setOf(fenced) }, scheduler).nodes[1]?.is
   expect([stateWith(), stateWith(2)]).toEqual(['unclean', 'offline'])
+})
+
+test('a note names a member that has rejoined during its fencing', () => {
+  const reports = mapOf([
+    [1, rec({ rebooting: mapOf([[2, 9]]), since: 5 })],
+    [2, rec({ rebooting: mapOf([]), since: 13 })],
+  ] as const)
+  const { notes } = statusOf([asOnline(alpha, emptyHistory), asOnline(beta, emptyHistory)], {}, { reports })
+  expect(notes.join()).toContain('beta has rejoined while it is being fenced')
 })
