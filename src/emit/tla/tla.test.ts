@@ -105,6 +105,8 @@ describe('a model as a TLA+ module', () => {
         'Deaf',
         'Deaths',
         'Departs',
+        'DiskFills',
+        'DiskIsFull',
         'Drizzle',
       ],
       ...['FlowRules'],
