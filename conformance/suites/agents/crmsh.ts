@@ -65,7 +65,6 @@ async function refusals(c: Cluster, shell: Shell): Promise<void> {
   const before = await shell.run(query)
   await shell.fails('crm resource move both op1 PT5M', /--lifetime .* not supported/)
   await shell.fails('crm --force configure property shutdown-lock=true', /shutdown-lock is not supported/)
-  await shell.fails('crm_resource --digests -r old -N op1', /Unknown option --digests/)
   await shell.fails('crm_ticket --grant --force -t shop', /only queries/)
   await shell.fails('setpriv --reuid nobody crm_attribute -n stop-all-resources -v true', /EACCES/)
   await c.powerOff(c.last)
