@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'ade5f4717a26fd2d05448202b0a7fb10fde914254d0b93951d3aaaa180415595',
+  hash: 'f0cd34f803d6c08cfc7ac3e622c06a8de0f34b3d89b4e79085a4d01f76c8fd3a',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/cluster/cleanup.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, emptySet, has, indices, intersect, meets, size, union } from '../../src/core/ops.ts'
+import { alter, emptySet, has, indices, intersect, meets, size, union, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
@@ -141,13 +141,10 @@ export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<strin
   if (size(unmanaged) === 0) {
     return emptySet<string>()
   }
-  return intersect(
-    unmanaged,
-    setOf<string>(
-      unpackHistory(unpackConfiguration(now)).resources.items.filter(r2 => r2.managed && size(r2.active) === 0).map(
-        r2 => r2.name
-      ),
-    ),
+  const resources = unpackHistory(unpackConfiguration(now)).resources
+  return without(
+    intersect(unmanaged, setOf<string>(resources.items.filter(r2 => r2.managed).map(r2 => r2.name))),
+    setOf<string>(resources.items.filter(r3 => size(r3.active) !== 0).map(r3 => r3.name)),
   )
 }
 

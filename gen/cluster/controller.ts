@@ -3057,7 +3057,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'c86a96344f222fa4db82042d5320545d4fed9e6ec3f7011c74a91365051bf8be',
+  hash: '792406fdd28dfe00c2a9124227f1276df71194d198b71a24c3f9f7bce3275490',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

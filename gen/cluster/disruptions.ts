@@ -810,7 +810,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'e8dcabe6129a3157603b61f4d6f2c62e934593d4a6c976b4c2416990e71cdfd5',
+  hash: 'f6957e9c8212224b6918f401d36a8a3bcc346894eeb100c21e67928c2c024b7d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '3269edbe4e5cf67641506204ac338805d92db434a17a03eae89a794c0faabba8',
+  hash: 'e4926f8bd00d0c64d0cdb71cbf962796563190462b5b0a3ceb9e72ad0f404b4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

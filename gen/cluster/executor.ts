@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '2bc54facd7d8cd04f619e4d86983fc136bde6b2a896a1cada5497a4e2ae8bc2d',
+  hash: '2228e68a935437a3e44bd6d5116fcd8f2ca1800f55314bd9803189cbe1926b4e',
   config: settings.fields,
   phases: [],
   state: rules.state,

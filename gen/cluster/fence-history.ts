@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '202502a094e7288f435f5d44eb3376d94ac904bbbb2cc566971001d53bd5f170',
+  hash: 'dad72a6701cf53bbaa90a2c37af6508884ece1d2500a7c3efbd9e07d31f4f9b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2d06b1a37c0b24e2337f40288e897c467decf30a32a5fff0388d09313e6fcc4b',
+  hash: '7d89e944efd288ddd8b6972a52a953ec1e2f8981677febff5b96a3f67863fe6d',
   config: settings.fields,
   phases: [],
   state: rules.state,

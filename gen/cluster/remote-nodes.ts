@@ -1177,7 +1177,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '93d912b319bf42136e3333d358b45d1e4ca07c91e13ff97c8cebbef4846e2656',
+  hash: 'e211427bca5d3c587bace705b0485c028092bc9199d208e85ca4e92031d27088',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

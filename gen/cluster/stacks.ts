@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '813e9974d81912747796c6c9481ee26879ff1bf75f892b477ada72a3b18a65d7',
+  hash: '19863baf666da58b90c1b6c788440c0566c702bc573f5e2b3ccd07aa28c490e8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -54,8 +54,8 @@ fn afterCleanup(own: NodeHistory, cleanup: CleanupRequest, names: set<text>?): N
 fn inactiveAndManagedAgain(before: Cib, now: Cib): set<text> {
   let unmanaged = { r.name for r in unpackConfiguration(before).resources where not r.managed and not r.maintenance }
   if unmanaged == {} { return {} }
-  return
-    unmanaged & { r.name for r in unpackHistory(unpackConfiguration(now)).resources where r.managed and r.active == [] }
+  let resources = unpackHistory(unpackConfiguration(now)).resources
+  return unmanaged & { r.name for r in resources where r.managed } - { r.name for r in resources where r.active != [] }
 }
 
 /// Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay.

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '7ca37e632386f04f7e0f289529aa96064c1df1b4b050bd8fa0676b45f2ee7c38',
+  hash: '93ba52511e6dab80e552b2c81737559066ce5ca71a4f5402abbffadcc8b238ad',
   config: settings.fields,
   phases: [],
   state: rules.state,

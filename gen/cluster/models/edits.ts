@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'ce62f089728a3b92f3f0245d0333d23a0e8f2cf23819f923a7496660fe82da0c',
+  hash: '31fca80fa94b3e6d92e6c20679557e862f096d1de840413dbe6533f2e162c875',
   config: settings.fields,
   phases: [],
   state: rules.state,

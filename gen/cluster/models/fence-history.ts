@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'c09fe226ab157bbbec33c0ce12da2340a842ae28ea02340e9e7faa65f42ed55c',
+  hash: '5a187e690b2e5d76f4caf98482dbeb07aab60f16e2e4ff56e1ee4ed36b42358b',
   config: settings.fields,
   phases: [],
   state: rules.state,

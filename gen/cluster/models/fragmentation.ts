@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'cf52b453134387a6303dfe673b678feed9efc110b4b9578e8e84c81d9e7fea4f',
+  hash: '58091f664eceeb947f173e9fd6028a96a12b2326707192a17d1db3bff0c0b752',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '9fbee7db0083ecdba1eb4546b9640f20eb7ba4f10bdbb39219ebca30d1a5a480',
+  hash: 'f4b6ef3f38d816fe4afe4ece495bd4532ce0728d0610168f8e98d81e819b258f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '77cca14a1202c86ac0af26e24c08394583da6d53203f5175de96359ceba7ba0a',
+  hash: '03376e7c649494a85b43702bda9816b2062ef116090bfec2e36cc94225f41e45',
   config: settings.fields,
   phases: [],
   state: rules.state,

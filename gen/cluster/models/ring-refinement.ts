@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '34a8fb4a3cc8c7ad23bd9c5fa99e8e87aa8e8539d724ef34d0ea686d1d40de02',
+  hash: '443c20293f0ae51a2ca5aad49d2ed175ce5a2ef8a69d15313cb7ad51218a9bba',
   config: settings.fields,
   phases: [],
   state: rules.state,

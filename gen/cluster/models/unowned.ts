@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '18dbc58454ed9304ad874a14cecd320e92a7f4666d547a0950fa3de090b37737',
+  hash: '3bfd996e4169b2ba18c6ef084815c8dcb0c78ffa751b2697d307f9d46dd6f7e8',
   config: settings.fields,
   phases: [],
   state: rules.state,

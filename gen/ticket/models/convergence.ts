@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '6ef6332f47e74e329691fc017509b4a6ad94175c593c9974d545d515baad4761',
+  hash: 'a1794906fde55f704362b095c67146f660b7632ca472bd087d148d32a9d4214c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'a3fc92d812d6e0afa0e0f0efdc2db66ef0a15cb9ff1cd29c48baef4df70fc436',
+  hash: '3b5d296348f87974733a0e5606e81f875cda6b89daeac49f74a6645a0899e01e',
   config: settings.fields,
   phases: [],
   state: rules.state,
