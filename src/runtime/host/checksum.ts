@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 
-const sha256 = (line: string): string => createHash('sha256').update(line).digest('hex')
+export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Formats a line, followed by a line with its SHA-256 to detect corruption. */
 export function withChecksum(line: string): string {

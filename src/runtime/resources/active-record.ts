@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto'
 import type { Json } from '../../trace/values.ts'
+import { sha256 } from '../host/checksum.ts'
 import { type Files, isNoSpace, replaceFile } from '../host/files.ts'
 import { openReserve, type Reserve } from '../host/reserve.ts'
 import { readText } from '../host/state-file.ts'
@@ -18,7 +18,6 @@ const minReserveBytes = 16 * 2 ** 10
 export function activeRecordFile(files: Files, file: string): ActiveRecordFile {
   let reserve: Reserve | undefined
   let base = ''
-  const checksumOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
   function allocate(bytes: number): void {
     try {
@@ -31,7 +30,7 @@ export function activeRecordFile(files: Files, file: string): ActiveRecordFile {
   function load(): Json {
     reserve = openReserve(files, file, name => readText(files, name))
     const text = readText(files, file) ?? '[]'
-    base = checksumOf(text)
+    base = sha256(text)
     const { found } = reserve
     if (typeof found === 'object' && found.base === base) return found.delta
     reserve.clear()
@@ -47,7 +46,7 @@ export function activeRecordFile(files: Files, file: string): ActiveRecordFile {
       if (isNoSpace(error) && reserve?.write({ base, lives: 0, delta: list }, Number.POSITIVE_INFINITY)) return
       throw error
     }
-    base = checksumOf(text)
+    base = sha256(text)
     reserve?.clear()
     allocate(text.length)
   }
