@@ -18,6 +18,12 @@ export const knet = process.env.MUSTER_TRANSPORT === 'knet' ? encrypted : undefi
 const quietMs = 500
 const token = knet ? 1_500 : 500
 
+/**
+ * The earliest timestamp that corosync can give to a line that it logs from now on. Its log reads the kernel's coarse clock, which lags by
+ * up to one tick of at most 10 ms. A command that is recorded with this time therefore precedes its own effects.
+ */
+const earliestLogTime = (): number => Date.now() - 20
+
 /** The view of every node after one step. `seen` is undefined for a node that does not answer. */
 interface Snapshot {
   /** The index of the step in the scenario. */
@@ -139,7 +145,7 @@ class Recorder {
   async #reload(at: NodeId): Promise<void> {
     const here = this.#groups.find(group => group.includes(at))?.filter(node => this.#ring.of(node).up()) ?? []
     const real = here.filter(node => this.#ring.of(node).real)
-    const begun = Date.now()
+    const begun = earliestLogTime()
     if (real[0] !== undefined && (await this.#ring.of(real[0]).reload()))
       for (const node of real) this.#note(node, { at: begun, kind: 'read again' })
     for (const node of here) if (!real.includes(node)) await this.#ring.of(node).reload()
@@ -148,7 +154,7 @@ class Recorder {
   async #ask(at: NodeId, signal: unknown, ask: (member: RealMember | MusterMember) => Promise<boolean>): Promise<void> {
     const member = this.#ring.of(at) as RealMember | MusterMember
     if (!member.up()) return
-    const begun = Date.now()
+    const begun = earliestLogTime()
     const done = await ask(member)
     // A Muster node's trace already contains the command.
     if (member.real) this.#note(at, { at: begun, kind: 'asked', signal: signal as Named, done })
@@ -180,7 +186,7 @@ class Recorder {
     const text = this.#ring.configure(setup)
     const { conf, diagnostics } = readCorosyncConf(text, 'corosync.conf')
     if (!conf) throw new Error(diagnostics.map(one => one.message).join('; '))
-    this.#confs.push({ from: this.#confs.length === 0 ? 0 : Date.now(), conf })
+    this.#confs.push({ from: this.#confs.length === 0 ? 0 : earliestLogTime(), conf })
   }
 
   readonly #confAt = (time: number): CorosyncConf =>

@@ -41,27 +41,38 @@ function expectUntouched(cluster: Cluster): void {
   cluster.expect('one start and no stop of nginx', log.match(/(start|stop) of web/g)?.join() === 'start of web')
 }
 
+/** Which ring node claims the satellite depends on the order in which the nodes start. */
+function parentOf(cluster: Cluster): Host {
+  const id = [...cluster.last.log('muster.log').matchAll(/node (\d+) is the parent now/g)].at(-1)?.[1]
+  cluster.expect('the satellite has a parent', id !== undefined)
+  return cluster.host(Number(id))
+}
+
 const parentThenSatellite: Scenario = {
   name: 'parent-then-satellite',
   nodes: [4],
   run: async cluster => {
-    const { first, last, lab } = cluster
+    const { last, lab, others } = cluster
     await up(cluster)
-    cluster.expect('op1 is the parent', /node 1 is the parent/.test(last.log('muster.log')))
+    const parent = parentOf(cluster)
+    const survivors = others.filter(host => host !== parent)
     writeConf(cluster, false)
-    cluster.expect('a reload without it is rejected', (await reloadOverSocket(first)).includes('the CIB still has op4'))
+    cluster.expect(
+      'a reload without it is rejected',
+      (await reloadOverSocket(parent)).includes('the CIB still has op4'),
+    )
     writeConf(cluster, true)
-    await cluster.signal(first, 'KILL')
-    await cluster.fenced(first)
-    await idle(cluster, cluster.host(2), cluster.hosts.slice(1))
+    await cluster.signal(parent, 'KILL')
+    await cluster.fenced(parent)
+    await idle(cluster, survivors[0] as Host, [...survivors, last])
     expectUntouched(cluster)
 
     lab.power.latency = 1000
     await cluster.powerOff(last)
     await cluster.until('the address is active again', () => cluster.isActive(address))
     cluster.expect('the satellite was fenced before that', lab.power.fenced.has(last.name))
-    await cluster.served(cluster.host(2), cluster.host(3))
-    return { fenced: [first, last] }
+    await cluster.served(...survivors)
+    return { fenced: [parent, last] }
   },
 }
 
