@@ -42,6 +42,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Outpost: () => import('./cluster/models/remote-world.ts').then(one => one.Outpost),
   OnSatellite: () => import('./cluster/models/remote-world.ts').then(one => one.OnSatellite),
   Onlooker: () => import('./cluster/models/ring-refinement.ts').then(one => one.Onlooker),
+  PromptAgents: () => import('./cluster/models/settling.ts').then(one => one.PromptAgents),
   TwoAgents: () => import('./cluster/models/unowned.ts').then(one => one.TwoAgents),
   WatchdogPeers: () => import('./cluster/models/watchdog.ts').then(one => one.WatchdogPeers),
   WatchdogChip: () => import('./cluster/models/watchdog.ts').then(one => one.WatchdogChip),

@@ -1,8 +1,8 @@
 // Written by `npm run gen` from spec/cluster/agent-calls.mu. Do not edit.
 
-import { alter, get, keepPairs, merge } from '../../src/core/ops.ts'
+import { alter, among, get, keepPairs, merge } from '../../src/core/ops.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
-import type { SortedMap } from '../../src/core/value.ts'
+import { type SortedMap, setOf } from '../../src/core/value.ts'
 import { type Job, isProbe } from '../cluster/outcomes.ts'
 
 /**
@@ -35,11 +35,11 @@ export function foundActive(status: number, code: number): boolean {
 }
 
 /**
- * Whether a task may leave the resource active with the parameters of its call, even if it fails.
+ * Whether a task may leave the resource active with the parameters of its call, even if it fails. After `expect`, a migration may.
  * (spec/cluster/agent-calls.mu:17)
  */
 export function activates(task: string): boolean {
-  return task === 'start' || task === 'migrate_from'
+  return among<string>(task, 'start', 'expect', 'migrate_from')
 }
 
 /** spec/cluster/agent-calls.mu:19 */
@@ -83,25 +83,34 @@ export function inheritedRecordBefore(job: Job): RecordChange {
   return affectsInheritance(job) && activates(job.task) ? 'Remember' : 'Keep'
 }
 
-/** The change of the record on disk after a call. (spec/cluster/agent-calls.mu:38) */
-export function inheritedRecordAfter(job: Job, status: number, code: number, isRecorded: boolean): RecordChange {
+/**
+ * The change of the record on disk after a call. `asRecorded`: the call had the record's agent and parameters. A probe with others
+ * proves nothing about a resource that a migration may have brought. (spec/cluster/agent-calls.mu:39)
+ */
+export function inheritedRecordAfter(
+  job: Job,
+  status: number,
+  code: number,
+  isRecorded: boolean,
+  asRecorded: boolean,
+): RecordChange {
   return !affectsInheritance(job)
     ? 'Keep'
     : isProbe(job) && foundActive(status, code) && !isRecorded || isSuccessfulReload(job.task, status, code)
         ? 'Remember'
-        : isProbe(job) && status === 0 && code === 7 || job.task === 'stop' && succeeded(status, code)
+        : isProbe(job) && asRecorded && status === 0 && code === 7 || job.task === 'stop' && succeeded(status, code)
             ? 'Forget'
             : 'Keep'
 }
 
-/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:46) */
+/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:48) */
 export function inheritedProbe(job: Job): Job {
   return alter(job, { task: 'monitor', expected: 7 })
 }
 
 /**
  * Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
- * demote and stop the resource. (spec/cluster/agent-calls.mu:50)
+ * demote and stop the resource. (spec/cluster/agent-calls.mu:52)
  */
 export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
   return job.task === 'stop' ||
@@ -111,7 +120,7 @@ export function usesRecordedCall(job: Job, class2: string, provider: string, typ
 
 /**
  * The parameters of such a job: the `recorded` ones, even if the CIB has changed. Of the `configured` ones, only those count that the
- * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:57)
+ * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:59)
  */
 export function recordedParameters(
   recorded: SortedMap<string, string>,

@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f0cd34f803d6c08cfc7ac3e622c06a8de0f34b3d89b4e79085a4d01f76c8fd3a',
+  hash: 'f858394582dba4c7915f7977732ef264afec246981333e6c3902d43971722c7e',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -1,10 +1,23 @@
 // Written by `npm run gen` from spec/cluster/cleanup.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, emptySet, has, indices, intersect, meets, size, union, without } from '../../src/core/ops.ts'
+import {
+  alter,
+  emptyMap,
+  emptySet,
+  has,
+  indices,
+  intersect,
+  meets,
+  pairs,
+  put,
+  size,
+  union,
+  without,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import {
   type Instance,
   type Job,
@@ -14,8 +27,9 @@ import {
   nodeHistoryOf,
   showsFailure,
   withoutFailures,
+  withoutHistory,
 } from '../cluster/outcomes.ts'
-import { withNodeHistory } from '../cluster/peers.ts'
+import { isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { defaultOperationTimeout } from '../cluster/steps.ts'
 import type { Cib, Failures, History } from '../policy/cib.ts'
@@ -36,7 +50,7 @@ const { itemAt, min, replaceAt } = partialOps(file)
 /**
  * A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
  * that contains the resource. With `refresh`, resources are probed again even where they have not failed. `task` and `interval` select
- * the failures of one operation. (spec/cluster/cleanup.mu:18)
+ * the failures of one operation. (spec/cluster/cleanup.mu:19)
  */
 export type CleanupRequest = Rec & {
   readonly resource: string | null
@@ -47,7 +61,7 @@ export type CleanupRequest = Rec & {
   readonly interval: number | null
 }
 
-/** spec/cluster/cleanup.mu:70 */
+/** spec/cluster/cleanup.mu:71 */
 export type Agent = Rec & {
   readonly resource: string
   readonly class: string
@@ -86,33 +100,33 @@ const Instance$ = maker<Instance>('name', 'number')
 
 /**
  * The resources that a cleanup covers, or `None` for all. The named one need not be configured any more.
- * (spec/cluster/cleanup.mu:28)
+ * (spec/cluster/cleanup.mu:29)
  */
 export function resourcesOf(cleanup: CleanupRequest, cib: Cib): SortedSet<string> | null {
   const name2 = cleanup.resource ?? ''
   const named = setOf<number>(
-    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '30:57').name === name2),
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '31:57').name === name2),
   )
-  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '31:50')))
+  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '32:50')))
   const below = setOf<string>(
     indices(cib.resources).items.filter(e3 => meets(lineage(cib, e3), roots)).map(
-      e3 => itemAt(cib.resources, e3, '32:17').name
+      e3 => itemAt(cib.resources, e3, '33:17').name
     ),
   )
   return cleanup.resource === null ? null : union(below, setOf<string>([name2]))
 }
 
-/** spec/cluster/cleanup.mu:36 */
+/** spec/cluster/cleanup.mu:37 */
 export function selects(cleanup: CleanupRequest, task: string, interval: number): boolean {
   return (cleanup.task ?? task) === task && (cleanup.interval ?? interval) === interval
 }
 
-/** spec/cluster/cleanup.mu:38 */
+/** spec/cluster/cleanup.mu:39 */
 export function covers(names: SortedSet<string> | null, name2: string): boolean {
   return has(names ?? setOf<string>([name2]), name2)
 }
 
-/** spec/cluster/cleanup.mu:40 */
+/** spec/cluster/cleanup.mu:41 */
 export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet<string> | null): Own {
   return alter(own, {
     failures: new List<Failures>(
@@ -132,7 +146,7 @@ export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet
 /**
  * The inactive resources that a change of the configuration manages again. No monitor has watched them, and an operator may have started
  * them by hand. The end of maintenance mode does not count, as in Pacemaker: the operator asks for a refresh.
- * (spec/cluster/cleanup.mu:54)
+ * (spec/cluster/cleanup.mu:55)
  */
 export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<string> {
   const unmanaged = setOf<string>(
@@ -150,7 +164,7 @@ export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<strin
 
 /**
  * Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay.
- * (spec/cluster/cleanup.mu:62)
+ * (spec/cluster/cleanup.mu:63)
  */
 export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -162,24 +176,78 @@ export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
 
 /**
  * The marked histories of a node whose resource is configured, with the same agent.
- * (spec/cluster/cleanup.mu:73)
+ * (spec/cluster/cleanup.mu:74)
  */
 export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   const marked = new List<History>(own.histories.items.filter(h => h.cleanedUp))
   if (size(marked) === 0) {
     return emptySet<Instance>()
   }
-  const agents = setOf<Agent>(
+  const agents = agentsIn(cib)
+  return setOf<Instance>(marked.items.filter(h2 => has(agents, agentOf(h2))).map(h2 => instanceOf(h2)))
+}
+
+/** spec/cluster/cleanup.mu:80 */
+export function agentsIn(cib: Cib): SortedSet<Agent> {
+  return setOf<Agent>(
     cib.resources.items.map(r => Agent$({ resource: r.name, class: r.class, provider: r.provider, type: r.type })),
-  )
-  return setOf<Instance>(
-    marked.items.filter(
-      h2 => has(agents, Agent$({ resource: h2.name, class: h2.class, provider: h2.provider, type: h2.type }))
-    ).map(h2 => instanceOf(h2)),
   )
 }
 
-/** spec/cluster/cleanup.mu:83 */
+/** spec/cluster/cleanup.mu:82 */
+export function agentOf(h: History): Agent {
+  return Agent$({ resource: h.name, class: h.class, provider: h.provider, type: h.type })
+}
+
+/**
+ * For each online host, the inactive resources that the CIB now defines with another agent. Their histories and fail counts are deleted
+ * before the scheduler runs. It would delete them too, but in a graph that already places the resources by those fail counts, and
+ * starts them without a probe by the new agent. `NewAgentProbed` (cluster/models/settling) checks that.
+ * (spec/cluster/cleanup.mu:87)
+ */
+export function replacedAgents(cib: Cib): SortedMap<number, SortedSet<string>> {
+  const agents = agentsIn(cib)
+  const names = setOf<string>(cib.resources.items.map(r => r.name))
+  let replaced: SortedMap<number, SortedSet<string>> = emptyMap<number, SortedSet<string>>()
+  for (const n of indices(cib.nodes).items) {
+    const others = new List<History>(
+      nodeHistoryOf(itemAt(cib.nodes, n, '92:44')).histories.items.filter(
+        h => has(names, h.name) && !has(agents, agentOf(h))
+      ),
+    )
+    const inactive = without(
+      setOf<string>(others.items.map(h2 => h2.name)),
+      setOf<string>(others.items.filter(h3 => mayRun(h3.outcomes)).map(h3 => h3.name)),
+    )
+    if (size(inactive) !== 0 && isOnline(itemAt(cib.nodes, n, '94:36'))) {
+      replaced = put(replaced, n, inactive)
+    }
+  }
+  return replaced
+}
+
+/** spec/cluster/cleanup.mu:98 */
+export function withoutReplacedAgents(cib: Cib): Cib {
+  let cib2: Cib = cib
+  for (const [n, names] of pairs(replacedAgents(cib2))) {
+    for (const name2 of names.items) {
+      cib2 = alter(cib2, {
+        nodes: replaceAt(
+          cib2.nodes,
+          n,
+          withNodeHistory(
+            itemAt(cib2.nodes, n, '101:39'),
+            withoutHistory(nodeHistoryOf(itemAt(cib2.nodes, n, '101:82')), name2),
+          ),
+          '101:7',
+        ),
+      })
+    }
+  }
+  return cib2
+}
+
+/** spec/cluster/cleanup.mu:105 */
 export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
@@ -187,7 +255,7 @@ export function instanceOf(h: History): Instance {
 /**
  * The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
  * resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
- * (spec/cluster/cleanup.mu:87)
+ * (spec/cluster/cleanup.mu:109)
  */
 export function ownProbesDue(own: Own, cib: Cib, pinned: SortedSet<string>): List<Job> {
   const configured = markedAndConfigured(own, cib)
@@ -200,11 +268,11 @@ export function ownProbesDue(own: Own, cib: Cib, pinned: SortedSet<string>): Lis
   )
 }
 
-/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:99) */
+/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:121) */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '101:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '123:29'))
     const hidden = markedAndConfigured(own, cib2)
     if (size(hidden) !== 0) {
       cib2 = alter(cib2, {
@@ -212,10 +280,10 @@ export function withoutCleanedUp(cib: Cib): Cib {
           cib2.nodes,
           n,
           withNodeHistory(
-            itemAt(cib2.nodes, n, '105:9'),
+            itemAt(cib2.nodes, n, '127:9'),
             alter(own, { histories: new List<History>(own.histories.items.filter(h => !has(hidden, instanceOf(h)))) }),
           ),
-          '104:7',
+          '126:7',
         ),
       })
     }

@@ -45,6 +45,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { foundActive } from '../cluster/agent-calls.ts'
 import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
 import {
@@ -52,6 +53,7 @@ import {
   afterCleanup,
   inactiveAndManagedAgain,
   ownProbesDue,
+  replacedAgents,
   resourcesOf,
   withStoppedInDoubt,
   withoutCleanedUp,
@@ -173,6 +175,8 @@ import {
   withMigrationRoute,
   withReprobes,
   withSafeMigrations,
+  withTargetsPrepared,
+  withTargetsStoppedLast,
   withoutOldRoutes,
 } from '../cluster/migration.ts'
 import {
@@ -403,10 +407,10 @@ const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
 const CancelJob$ = maker<Directive>('kind', 'job')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const ForgiveFailures$ = maker<Directive>('kind', 'name')
-const ForgetHistory$ = maker<Directive>('kind', 'name')
 const Departing$ = maker<Departing>('kind', 'vacant')
 const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
+const ForgetHistory$ = maker<Directive>('kind', 'name')
 const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
 
 export type ControllerPhase = 'Waiting' | 'Acting'
@@ -762,13 +766,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:183 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(163, probes)
+  state.inherited = x.wrote(170, probes)
 }
 
 /** spec/cluster/controller.mu:184 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(164, alter(state.replica, { cluster }))
+  state.replica = x.wrote(171, alter(state.replica, { cluster }))
 }
 
 /**
@@ -778,15 +782,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(165, emptySet<NodeId>())
+  state.members = x.wrote(172, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(166, installed)
-  state.members = x.wrote(167, all)
+  state.ring = x.wrote(173, installed)
+  state.members = x.wrote(174, all)
 }
 
 /**
@@ -797,11 +801,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    168,
+    175,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(169, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(176, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -814,9 +818,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(170, now !== state.quorate)) return x.refuse(170) // the value is unchanged
-  state.quorate = x.wrote(171, now)
-  if (x.asked(172, has(keysOf(state.reports), self))) {
+  if (!x.asked(177, now !== state.quorate)) return x.refuse(177) // the value is unchanged
+  state.quorate = x.wrote(178, now)
+  if (x.asked(179, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -826,9 +830,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    173,
+    180,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(173)
+  )) return x.refuse(180)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -841,12 +845,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(174, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(175, put(state.reports, from2, report))
-        if (x.asked(176, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(181, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(182, put(state.reports, from2, report))
+        if (x.asked(183, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(177, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(184, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -854,16 +858,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(178, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(179, union(state.doubts, resources))
+      if (x.asked(185, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(186, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(180, has(keysOf(state.reports), from2))) {
+      if (x.asked(187, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          181,
+          188,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '197:53'), { quorate: now })),
         )
         break matched
@@ -871,9 +875,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(182, has(keysOf(state.reports), from2))) {
+      if (x.asked(189, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          183,
+          190,
           put(
             state.reports,
             from2,
@@ -887,9 +891,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(184, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(191, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          185,
+          192,
           put(
             state.reports,
             from2,
@@ -906,23 +910,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(186, from2 === self)) {
-          state.fenced = x.wrote(187, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(193, from2 === self)) {
+          state.fenced = x.wrote(194, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(188, same(theirs3, state.ring))) {
+      if (x.asked(195, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(189, same(theirs4, state.ring))) {
-        if (x.asked(190, fencer === self)) {
+      if (x.asked(196, same(theirs4, state.ring))) {
+        if (x.asked(197, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -930,7 +934,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(191, has(keysOf(state.reports), from2))) {
+      if (x.asked(198, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -961,14 +965,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(192, done2)) {
+      if (x.asked(199, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(193, done3)) {
+      if (x.asked(200, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -980,9 +984,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(194, has(keysOf(state.reports), from2))) {
+      if (x.asked(201, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          195,
+          202,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '225:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -991,15 +995,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(196, same(theirs, state.ring))) {
+      if (x.asked(203, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(197, same(theirs2, state.ring))) {
-        if (x.asked(198, fencer === self)) {
+      if (x.asked(204, same(theirs2, state.ring))) {
+        if (x.asked(205, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1007,18 +1011,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(199, has(keysOf(state.reports), from2))) {
+      if (x.asked(206, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(200, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(207, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        201,
+        208,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1026,8 +1030,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(202, false)
-      state.fresh = x.wrote(203, false)
+      state.waits = x.wrote(209, false)
+      state.fresh = x.wrote(210, false)
       break matched
     }
     {
@@ -1040,53 +1044,53 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:90)
+ * (spec/cluster/controller/results.mu:96)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    204,
+    211,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(204)
-  state.own = x.wrote(205, afterResult(x, state.own, job, ending))
+  )) return x.refuse(211)
+  state.own = x.wrote(212, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:106)
+ * (spec/cluster/controller/results.mu:112)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(206, done2 && action !== 'on')) {
-    state.fenced = x.wrote(207, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(213, done2 && action !== 'on')) {
+    state.fenced = x.wrote(214, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(208, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(215, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(209, has(state.rebooting, node) && has(state.members, node))) return x.refuse(209)
+  if (!x.asked(216, has(state.rebooting, node) && has(state.members, node))) return x.refuse(216)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(210, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(217, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(211, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(218, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1096,7 +1100,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(212, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(212)
+  if (!x.asked(219, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(219)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1120,7 +1124,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(213, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(220, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1131,14 +1135,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(214, !has(online(x), node2))) {
+      if (x.asked(221, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(215, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(222, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1158,7 +1162,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(216, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(223, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1166,16 +1170,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:75 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(217, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(224, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    218,
+    225,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(219, state.phase === 'Acting')) {
+  if (x.asked(226, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1183,10 +1187,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:81 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(220, !same(written, state.attributes))) return x.refuse(220) // nothing has changed
-  state.attributes = x.wrote(221, written)
+  if (!x.asked(227, !same(written, state.attributes))) return x.refuse(227) // nothing has changed
+  state.attributes = x.wrote(228, written)
   abortTransition(x, 'the transient attributes have changed')
-  if (x.asked(222, state.phase === 'Acting')) {
+  if (x.asked(229, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1197,7 +1201,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const before2 = state.replica.cluster.cib
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(223, state.phase === 'Acting')) return x.refuse(223)
+  if (!x.asked(230, state.phase === 'Acting')) return x.refuse(230)
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
@@ -1205,7 +1209,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        224,
+        231,
         put(
           state.reports,
           n,
@@ -1238,7 +1242,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    225,
+    232,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1259,9 +1263,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(226, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(233, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(227, true)
+  state.held = x.wrote(234, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1272,10 +1276,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(228, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(228)
+  if (!x.asked(235, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(235)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    229,
+    236,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1291,7 +1295,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      230,
+      237,
       hostOf(
         valueAt(
           state.steps,
@@ -1304,7 +1308,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(231, true)
+  state.held = x.wrote(238, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1315,11 +1319,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    232,
+    239,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    233,
+    240,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1343,19 +1347,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(234, state.held || !same(without2, state.unheard))) return x.refuse(234)
-  if (x.asked(235, !same(without2, state.unheard))) {
+  if (!x.asked(241, state.held || !same(without2, state.unheard))) return x.refuse(241)
+  if (x.asked(242, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(236, false)
-  state.unheard = x.wrote(237, without2)
+  state.held = x.wrote(243, false)
+  state.unheard = x.wrote(244, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(238, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(238) // the request is not a shutdown
+  if (!x.asked(245, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(245) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1368,7 +1372,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(239, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(246, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1381,7 +1385,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(240, id === shutdownBarrierId)) return x.refuse(240) // the answer is for the runtime
+  if (!x.asked(247, id === shutdownBarrierId)) return x.refuse(247) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1615,10 +1619,10 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:17)
+ * (spec/cluster/controller/results.mu:18)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
-  const { state } = x
+  const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
     if (x.asked(28, has(keysOf(state.reports), from2))) {
@@ -1627,10 +1631,10 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:20:9'), {
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:21:9'), {
             own: afterResult(
               x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:20:42').own,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:21:42').own,
               job,
               ending,
             ),
@@ -1651,18 +1655,24 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:27:52'))
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:28:52'))
     )
     finish(x, mine)
     if (x.asked(31, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
     }
-    if (x.asked(32, job.task === 'demote' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable')) {
+    if (x.asked(32, reprobe && foundActive(ending.status, ending.code))) {
+      setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
+      if (x.asked(33, from2 === self)) {
+        state.own = x.wrote(34, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      }
+    }
+    if (x.asked(35, job.task === 'demote' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable')) {
       abortTransition(x, 'a demotion has replaced a reload')
     }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(33, job.task !== 'notify')) return
-    if (x.asked(34, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+    if (!x.asked(36, job.task !== 'notify')) return
+    if (x.asked(37, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
       abortTransition(x, 'an operation had an unexpected result')
     }
   }
@@ -1670,47 +1680,47 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:45)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:51)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
-  if (x.asked(35, job.task === 'migrate_to')) {
-    state.lasting = x.wrote(36, union(state.lasting, arrivals(state.steps, job)))
+  if (x.asked(38, job.task === 'migrate_to')) {
+    state.lasting = x.wrote(39, union(state.lasting, arrivals(state.steps, job)))
   }
-  if (!x.asked(37, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(40, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    38,
+    41,
     !pairs(state.steps).some(
       ([id, s]) => concerns(s, names) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
     ),
   )) return
-  if (x.asked(39, !state.stale)) {
-    state.doubted = x.wrote(40, without(state.doubted, names))
+  if (x.asked(42, !state.stale)) {
+    state.doubted = x.wrote(43, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:55)
+ * (spec/cluster/controller/results.mu:61)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(41, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(42, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:58:13')
+  state.fenced = x.wrote(44, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(45, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:64:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    43,
+    46,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:60:46')),
-            'spec/cluster/controller/results.mu:60:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:66:46')),
+            'spec/cluster/controller/results.mu:66:5',
           ),
         }),
       }),
@@ -1718,28 +1728,28 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(44, alive || size(over) === 0)) {
+  if (x.asked(47, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(45, node === self)) {
+  if (x.asked(48, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:78) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:84) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    46,
+    49,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:79:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:85:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:81:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:87:13')
   finish(
     x,
     setOf<number>(
@@ -1751,15 +1761,15 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(47, node === self)) {
-    state.own = x.wrote(48, withUnfencedMark(state.own))
+  if (x.asked(50, node === self)) {
+    state.own = x.wrote(51, withUnfencedMark(state.own))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(49, node === self)) {
+  if (x.asked(52, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -1767,11 +1777,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(50, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(53, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    51,
+    54,
     put(
       state.reports,
       fencer,
@@ -1811,12 +1821,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
-  if (x.asked(52, has(nodes, self))) {
-    state.own = x.wrote(53, afterCleanup(state.own, cleanup, names))
+  if (x.asked(55, has(nodes, self))) {
+    state.own = x.wrote(56, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(54, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(57, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -1841,9 +1851,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(55, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(58, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    56,
+    59,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -1857,8 +1867,8 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(57, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(58, withStoppedInDoubt(state.own, names))
+  if (!x.asked(60, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(61, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -1870,8 +1880,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(59, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(60, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(62, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(63, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1880,7 +1890,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(61, has(keysOf(before2.hosts), n))) {
+    if (x.asked(64, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
         valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:127:36'),
@@ -1897,7 +1907,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:128:9',
         ),
       })
-    } else if (x.asked(62, has(keysOf(state.reports), n))) {
+    } else if (x.asked(65, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -1912,9 +1922,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(63, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(66, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      64,
+      67,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -1924,10 +1934,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(65, indexOf(state.steps))
+    state.index = x.wrote(68, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(66, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.replica = x.wrote(69, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
 /**
@@ -1938,13 +1948,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(67, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(70, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    68,
+    71,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(69, true)
+  state.held = x.wrote(72, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -1962,7 +1972,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(70, has(state.remotes, host))) {
+  if (x.asked(73, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -1979,14 +1989,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(71, node === self)) {
+    if (x.asked(74, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(72, node === self)) return // another node shuts down
-    state.own = x.wrote(73, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(75, node === self)) return // another node shuts down
+    state.own = x.wrote(76, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -1997,7 +2007,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(74, true)
+  state.stale = x.wrote(77, true)
 }
 
 /**
@@ -2007,7 +2017,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    75,
+    78,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:36:28'),
@@ -2015,11 +2025,11 @@ function afterEvent(x: ControllerWork): void {
     }),
   )
   advance(x)
-  if (x.asked(76, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(79, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(77, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(80, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2039,27 +2049,27 @@ function afterEvent(x: ControllerWork): void {
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(78, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(79, state.stale)) {
+  if (!x.asked(81, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(82, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(80, !state.held)) return // satellites have yet to report
-  if (x.asked(81, state.stale && !underWay(x))) {
+  if (!x.asked(83, !state.held)) return // satellites have yet to report
+  if (x.asked(84, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(82, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
+  if (x.asked(85, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
     computeTransition(x)
   }
-  if (x.asked(83, state.stale)) {
-    state.due = x.wrote(84, emptySet<number>())
-    state.backlog = x.wrote(85, emptyMap<number, List<number>>())
+  if (x.asked(86, state.stale)) {
+    state.due = x.wrote(87, emptySet<number>())
+    state.backlog = x.wrote(88, emptyMap<number, List<number>>())
   }
-  if (!x.asked(86, !state.stale)) return // actions are in flight
+  if (!x.asked(89, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn = 0; x.asked(87, size(next) !== 0); turn++) {
+  for (let turn = 0; x.asked(90, size(next) !== 0); turn++) {
     round(turn, 100000, 'spec/cluster/controller/transition.mu:67:5')
     for (const id of next.items) {
       admit(x, id)
@@ -2091,9 +2101,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(88, emptySet<number>())
+  state.due = x.wrote(91, emptySet<number>())
   if (x.asked(
-    89,
+    92,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -2111,8 +2121,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:98:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(90, isFull(x, h))) {
-        state.backlog = x.wrote(91, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(93, isFull(x, h))) {
+        state.backlog = x.wrote(94, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2128,10 +2138,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:107:54'))
-  for (let turn = 0; x.asked(92, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(95, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:107:5')
     if (x.asked(
-      93,
+      96,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:10')) &&
         !valueAt(
           state.steps,
@@ -2144,7 +2154,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    94,
+    97,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -2155,12 +2165,12 @@ function refill(x: ControllerWork, host: number): void {
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(95, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(98, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      96,
+      99,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:119:39')),
     )
-    state.steps = x.wrote(97, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(100, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -2169,7 +2179,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:132)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(98, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(101, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:133:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -2178,32 +2188,37 @@ function fireUnabortable(x: ControllerWork): void {
 }
 
 /**
- * Begins the operations whose results the scheduler needs: comparisons of parameters, and after them the controller's own probes.
- * (spec/cluster/controller/transition.mu:139)
+ * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:140)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
+  for (const [h, names] of pairs(replacedAgents(state.replica.cluster.cib))) {
+    for (const name2 of names.items) {
+      deleteHistory(x, h, name2)
+    }
+  }
   const cib = state.replica.cluster.cib
-  for (const h2 of indices(cib.nodes).items.filter(
-    h => isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:141:60'))
+  for (const h3 of indices(cib.nodes).items.filter(
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:145:60'))
   )) {
-    const comparisons = comparisonsDue(hostHistory(x, h2))
+    const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0
       ? comparisons
-      : ownProbesDue(hostHistory(x, h2), cib, underDeadman(cib))).items) {
-      beginOperation(x, h2, job, null)
+      : ownProbesDue(hostHistory(x, h3), cib, underDeadman(cib))).items) {
+      beginOperation(x, h3, job, null)
     }
   }
 }
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:149)
+ * (spec/cluster/controller/transition.mu:153)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(99, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(100, requests)
+  if (!x.asked(102, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(103, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2211,7 +2226,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:173)
+ * (spec/cluster/controller/transition.mu:177)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2219,135 +2234,141 @@ function computeTransition(x: ControllerWork): void {
   const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
-  state.stale = x.wrote(101, false)
+  state.stale = x.wrote(104, false)
   const assumed = assumingPromoted(cib)
   const transition = scheduleWithoutDeadlock(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-  state.steps = x.wrote(102, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
-  if (x.asked(103, state.waits)) {
-    state.steps = x.wrote(104, withoutStartupFencing(state.steps, cib))
+  state.steps = x.wrote(105, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
+  if (x.asked(106, state.waits)) {
+    state.steps = x.wrote(107, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(105, size(away) !== 0)) {
-    state.steps = x.wrote(106, independentOf(state.steps, transition.work, away))
+  if (x.asked(108, size(away) !== 0)) {
+    state.steps = x.wrote(109, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(107, !urgent)) {
-    state.steps = x.wrote(108, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(110, !urgent)) {
+    state.steps = x.wrote(111, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(109, urgent || size(state.steps) < count)
+  state.partial = x.wrote(112, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s => s.action)),
     setOf<number>(pairs(state.steps).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
   )
-  if (x.asked(110, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(111, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(113, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(114, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(112, !state.partial)) {
-    state.steps = x.wrote(113, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(115, !state.partial)) {
+    state.steps = x.wrote(116, withReprobes(state.steps, transition.work, state.doubted))
   }
-  state.exposed = x.wrote(114, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(115, indexOf(state.steps))
-  state.due = x.wrote(116, keysOf(state.steps))
-  state.backlog = x.wrote(117, emptyMap<number, List<number>>())
-  state.routes = x.wrote(118, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(119, unabortable(state.steps, transition.work))
+  if (x.asked(117, !urgent)) {
+    state.steps = x.wrote(118, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  }
+  if (x.asked(119, !urgent)) {
+    state.steps = x.wrote(120, withTargetsPrepared(state.steps, transition.work))
+  }
+  state.exposed = x.wrote(121, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(122, indexOf(state.steps))
+  state.due = x.wrote(123, keysOf(state.steps))
+  state.backlog = x.wrote(124, emptyMap<number, List<number>>())
+  state.routes = x.wrote(125, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(126, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    120,
+    127,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(121, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(122, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:200:10') && !done2)) {
+    state.vacant = x.wrote(128, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(129, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:206:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(123, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(124, true)
+  if (x.asked(130, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(131, true)
   }
-  if (x.asked(125, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(126, true)
+  if (x.asked(132, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(133, true)
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(127, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(128, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(134, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(135, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(129, barredOn(transition.work, h))
+    state.barred = x.wrote(136, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:240)
+ * (spec/cluster/controller/transition.mu:246)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:242:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:248:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(130, has(state.remotes, h))) {
+  if (x.asked(137, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(131, route !== null)) {
-    state.doubted = x.wrote(132, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(138, route !== null)) {
+    state.doubted = x.wrote(139, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(133, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(140, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        134,
+        141,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:251:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:257:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(135, h === place(x))) return // another node runs it
-  state.own = x.wrote(136, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(137, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(142, h === place(x))) return // another node runs it
+  state.own = x.wrote(143, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(144, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:262)
+ * (spec/cluster/controller/transition.mu:268)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:263:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:269:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:265:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:271:59'))
         : false,
   )
-  if (x.asked(138, hostOf(step) === null || unreachable)) {
+  if (x.asked(145, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(139, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(146, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      140,
+      147,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:272:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:278:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(141, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(148, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2360,20 +2381,20 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(142, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(143, withoutMonitor(state.own, job2))
+      if (!x.asked(149, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(150, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(144, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(145, true)
+      if (x.asked(151, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(152, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(146, h3 === place(x))) {
-        state.own = x.wrote(147, withFailuresCleared(state.own, name2))
+      if (x.asked(153, h3 === place(x))) {
+        state.own = x.wrote(154, withFailuresCleared(state.own, name2))
       }
       break matched
     }
@@ -2381,21 +2402,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(148, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(149, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(150, true)
+      if (!x.asked(155, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(156, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(157, true)
       }
-      setHostHistory(x, h4, withoutHistory(hostHistory(x, h4), name3))
-      commandSatellite(x, h4, ForgetHistory$({ kind: 'ForgetHistory', name: name3 }))
-      if (x.asked(151, h4 === place(x))) {
-        state.own = x.wrote(152, withoutHistory(state.own, name3))
-      }
+      deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(153, state.exposed)) {
-        if (x.asked(154, h5 === place(x))) {
+      if (x.asked(158, state.exposed)) {
+        if (x.asked(159, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2405,23 +2422,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        155,
+        160,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:308:52')),
-                'spec/cluster/controller/transition.mu:308:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:312:52')),
+                'spec/cluster/controller/transition.mu:312:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(156, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(157, true)
+      if (!x.asked(161, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(162, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2433,26 +2450,36 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
+/** spec/cluster/controller/transition.mu:323 */
+function deleteHistory(x: ControllerWork, host: number, name2: string): void {
+  const { state } = x
+  setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
+  commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
+  if (x.asked(163, host === place(x))) {
+    state.own = x.wrote(164, withoutHistory(state.own, name2))
+  }
+}
+
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:321)
+ * (spec/cluster/controller/transition.mu:331)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(158, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(159, true)
+  if (x.asked(165, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(166, true)
   }
   // no monitor is pending
-  if (!x.asked(160, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(167, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(161, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(168, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(162, true)
+          state.partial = x.wrote(169, true)
           break matched
         }
       }
@@ -2523,7 +2550,7 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:98)
+ * (spec/cluster/controller/results.mu:104)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -2598,7 +2625,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:156)
+ * (spec/cluster/controller/transition.mu:160)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -2608,14 +2635,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:163:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:167:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:164:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:168:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:162:7',
+        'spec/cluster/controller/transition.mu:166:7',
       ),
     })
   }
@@ -2624,7 +2651,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:219)
+ * (spec/cluster/controller/transition.mu:225)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2634,16 +2661,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:223 */
+/** spec/cluster/controller/transition.mu:229 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:225:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:231:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:228:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:234:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2651,7 +2678,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:234)
+ * (spec/cluster/controller/transition.mu:240)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2707,219 +2734,226 @@ const sites: readonly Site[] = [
   /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
   /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
   /* 27 */ { kind: 'assign', file, line: 252, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 20, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 24, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 29, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 31, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 33 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 34, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 8, text: 'job.task == "migrate_to"' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 46, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 38 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 49, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 8, text: 'not aborted' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 51, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 56, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 57, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 64, column: 8, text: 'alive or over == {}' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 71, column: 8, text: 'node == self' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'node == self' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 86, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 49, column: 8, text: 'self in nodes' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 49, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 55 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 57 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 108, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 117, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts)' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 139, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 142, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
-  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
-  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 87 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 90 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 92 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 98 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
-  /* 99 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 178, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 183, column: 8, text: 'awaitingNodes' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 184, column: 8, text: 'away != {}' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'not urgent' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 189, column: 8, text: 'doubted != {}' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'not partial' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 10, text: 'vacant[ticket] and not done' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 202, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 44, text: 'partial := true', field: 'partial' },
-  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 43, text: 'partial := true', field: 'partial' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 12, text: 'remotes != {}' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'h in remotes' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'route != None' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 254, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 270, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 280, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 74, text: 'partial := true', field: 'partial' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 289, column: 12, text: 'Some(h) == place()' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 69, text: 'partial := true', field: 'partial' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 12, text: 'Some(h) == place()' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 33, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 153 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 303, column: 29, text: 'exposed' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 43, text: 'Some(h) == place()' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 9, text: 'released := true', field: 'released' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 42, text: 'partial := true', field: 'partial' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 161 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 327, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'partial := true', field: 'partial' },
-  /* 163 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 164 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 173 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 174 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
-  /* 175 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 176 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 177 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
-  /* 178 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
-  /* 179 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 180 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
-  /* 181 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 182 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
-  /* 183 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 184 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
-  /* 185 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 186 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
-  /* 187 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 188 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 189 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
-  /* 190 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
-  /* 191 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
-  /* 192 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
-  /* 193 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
-  /* 194 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
-  /* 195 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 196 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 197 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
-  /* 198 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
-  /* 199 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
-  /* 200 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 201 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 202 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 203 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'done and action != "on"' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 212 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 214 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 20, column: 18, text: 'from in keys(reports)' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 21, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 30, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 14, text: 'from == self' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 34, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 36 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 40, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 42, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 8, text: 'job.task == "migrate_to"' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 52, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
+  /* 40 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 55, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 57, column: 8, text: 'not aborted' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 57, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 45 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 63, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 70, column: 8, text: 'alive or over == {}' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 77, column: 8, text: 'node == self' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 85, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'node == self' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 92, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 49, column: 8, text: 'self in nodes' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 49, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 108, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 117, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts)' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 139, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 142, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 90 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 93 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 101 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
+  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 154, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'awaitingNodes' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 188, column: 8, text: 'away != {}' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'not urgent' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'doubted != {}' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 194, column: 8, text: 'not partial' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 195, column: 8, text: 'not urgent' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 196, column: 8, text: 'not urgent' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 10, text: 'vacant[ticket] and not done' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 44, text: 'partial := true', field: 'partial' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 43, text: 'partial := true', field: 'partial' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 12, text: 'remotes != {}' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 8, text: 'h in remotes' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'route != None' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 286, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 287, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 74, text: 'partial := true', field: 'partial' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 12, text: 'Some(h) == place()' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 300, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 69, text: 'partial := true', field: 'partial' },
+  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 307, column: 29, text: 'exposed' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 307, column: 43, text: 'Some(h) == place()' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 314, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 9, text: 'released := true', field: 'released' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 326, column: 8, text: 'Some(host) == place()' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 334, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 334, column: 42, text: 'partial := true', field: 'partial' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 168 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 337, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 339, column: 9, text: 'partial := true', field: 'partial' },
+  /* 170 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 171 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 181 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
+  /* 182 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 183 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 184 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
+  /* 185 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
+  /* 186 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 187 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
+  /* 188 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 189 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
+  /* 190 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 191 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
+  /* 192 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 193 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
+  /* 194 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 195 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
+  /* 196 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
+  /* 197 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
+  /* 198 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
+  /* 199 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
+  /* 200 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
+  /* 201 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
+  /* 202 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 203 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
+  /* 204 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
+  /* 205 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
+  /* 206 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
+  /* 207 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 208 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 209 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 210 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 219 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 220 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 221 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
+  /* 222 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3057,7 +3091,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '792406fdd28dfe00c2a9124227f1276df71194d198b71a24c3f9f7bce3275490',
+  hash: '45dd288e7881b158be98bdef0a5c8c36250655f950b59e92d848748f5b58f44f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

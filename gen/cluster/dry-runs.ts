@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'e4926f8bd00d0c64d0cdb71cbf962796563190462b5b0a3ceb9e72ad0f404b4f',
+  hash: '24a03f71b8c0091822468e02ac337326296ee1ce3e8d0cb75d08ee54dd3c329d',
   config: settings.fields,
   phases: [],
   state: rules.state,

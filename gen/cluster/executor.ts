@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '2228e68a935437a3e44bd6d5116fcd8f2ca1800f55314bd9803189cbe1926b4e',
+  hash: 'f317482692e4b2b7a63d2b2904d7348dc5b24f985d38fc688ad8d673bd40eb60',
   config: settings.fields,
   phases: [],
   state: rules.state,

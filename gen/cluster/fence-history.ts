@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'dad72a6701cf53bbaa90a2c37af6508884ece1d2500a7c3efbd9e07d31f4f9b8',
+  hash: '5a9e694e57c2ef6ba67935282a0f4c061f942f1caf2518b3f3a122bca526e9a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

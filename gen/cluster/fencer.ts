@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'a95a0acc4407c4e5028759c4aca66da54bc7007b610f38eb98b415c6aa2a4fc9',
+  hash: '8d40ab5143f19c2b4f52ff038841e6e01a4372de5aa91f21a40531444ee9ab4e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '7d89e944efd288ddd8b6972a52a953ec1e2f8981677febff5b96a3f67863fe6d',
+  hash: 'ae9e6345837cc7f5ad90456d925f5ddf3b08d450d68c71388e9d4c443a8c2f02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,6 +16,7 @@ import {
   keepPairs,
   keysOf,
   last,
+  mapValues,
   pairs,
   put,
   size,
@@ -66,6 +67,10 @@ import { type Block, type Rule, type Value, boolValue } from '../policy/values.t
  * A migratable resource is therefore *in doubt* on each new ring, and while a migration is incomplete. Before it is activated
  * anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
  * (cluster/models/migration) check this as `once`.
+ *
+ * The resource arrives with the agent and parameters that it has on the source, even if the CIB changes meanwhile. Only those can find
+ * and stop it. A migration therefore begins with the operation `expect` on the target, which records them there (see
+ * `cluster/agent-calls`). `MigrationRedefined` checks that.
  */
 
 const file = 'spec/cluster/migration.mu'
@@ -73,7 +78,7 @@ const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:208)
+ * (spec/cluster/migration.mu:246)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -91,14 +96,14 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:23 */
+/** spec/cluster/migration.mu:27 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
 /**
  * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:26)
+ * (spec/cluster/migration.mu:30)
  */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
@@ -107,13 +112,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '32:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '32:97').meta)))
-    ).map(e => itemAt(cib.resources, e, '30:5').name),
+      e => itemAt(cib.resources, e, '36:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '36:97').meta)))
+    ).map(e => itemAt(cib.resources, e, '34:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:36 */
+/** spec/cluster/migration.mu:40 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -125,7 +130,7 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:42)
+ * (spec/cluster/migration.mu:46)
  */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
@@ -133,19 +138,19 @@ export function isReprobe(step: Step): boolean {
 
 /**
  * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:45)
+ * (spec/cluster/migration.mu:49)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '48:7').unclean &&
+      h => itemAt(work.hosts, h, '52:7').unclean &&
         !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:52)
+ * successors are dropped instead. (spec/cluster/migration.mu:56)
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -171,12 +176,12 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '65:11').name) && !itemAt(work.resources, r, '65:53').removed
+      r => has(doubted, itemAt(work.resources, r, '69:11').name) && !itemAt(work.resources, r, '69:53').removed
     ).map(r => jobOf(work, r, 'monitor', monitorKey(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '69:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '73:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
     const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === 'stop')
@@ -196,17 +201,84 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '83:38'), { after: union(valueAt(steps, a, '83:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '87:38'), { after: union(valueAt(steps, a, '87:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '84:15')
+        id3 = int(id3 + 1, '88:15')
       }
     }
   }
   return steps
 }
 
-/** spec/cluster/migration.mu:91 */
+/**
+ * Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
+ * (spec/cluster/migration.mu:96)
+ */
+export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+  let steps: SortedMap<number, Step> = given2
+  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '98:12')
+  const arriving = mapOf<number | null, Step>(
+    given2.values.filter(s => taskOf(s) === 'migrate_from').map(
+      s => [itemAt(work.actions, s.action, '99:20').resource, s] as const
+    ),
+  )
+  for (const [departure, s2] of pairs(given2)) {
+    const arrival = taskOf(s2) === 'migrate_to'
+      ? get(arriving, itemAt(work.actions, s2.action, '101:67').resource)
+      : null
+    if (arrival !== null) {
+      const it = arrival.deed
+      if (it.kind === 'Runs') {
+        const { host: h, job } = it
+        steps = put(
+          steps,
+          id,
+          alter(arrival, {
+            deed: Runs$({ kind: 'Runs', host: h, job: alter(job, { task: 'expect' }) }),
+            after: s2.after,
+          }),
+        )
+        steps = put(steps, departure, alter(valueAt(steps, departure, '105:9'), { after: setOf<number>([id]) }))
+        id = int(id + 1, '106:15')
+      } else {}
+    } else {}
+  }
+  return steps
+}
+
+/**
+ * Makes the stop on the target of an interrupted migration wait for fencing. The resource could otherwise arrive after that stop, when
+ * the target has dropped its record. (spec/cluster/migration.mu:115)
+ */
+export function withTargetsStoppedLast(
+  steps: SortedMap<number, Step>,
+  work: Work_,
+  doubted: SortedSet<string>,
+): SortedMap<number, Step> {
+  const fencing = setOf<number>(
+    pairs(steps).filter(
+      ([id, s]) => s.deed.kind === 'Fences' && !given(s.deed, it => it.kind === 'Fences' && it.action === 'on')
+    ).map(([id, s]) => id),
+  )
+  if (size(doubted) === 0 || size(fencing) === 0) {
+    return steps
+  }
+  return mapValues(
+    steps,
+    s2 => given(
+      s2.deed,
+      it =>
+        it.kind === 'Runs' && (it.job.task === 'stop' &&
+          has(doubted, it.job.name) &&
+          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '122:49')), it.job)))
+          ? alter(s2, { after: union(s2.after, fencing) })
+          : s2,
+    ),
+  )
+}
+
+/** spec/cluster/migration.mu:129 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -222,20 +294,20 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:101)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:139)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '102:10').online || itemAt(work.hosts, host, '102:37').unclean) {
+  if (!itemAt(work.hosts, host, '140:10').online || itemAt(work.hosts, host, '140:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '103:43')), probe)
+  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '141:43')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:109)
+ * (spec/cluster/migration.mu:147)
  */
 export function isArriving(work: Work_, host: number, probe: Job): boolean {
   return work.resources.items.some(
@@ -245,7 +317,7 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 
 /**
  * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
- * paused. (spec/cluster/migration.mu:118)
+ * paused. (spec/cluster/migration.mu:156)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
@@ -258,7 +330,7 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:124)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:162)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -281,12 +353,12 @@ export function withSafeMigrations(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:137)
+ * (spec/cluster/migration.mu:175)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '139:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '177:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -303,8 +375,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '149:39'), alter(own, { histories })),
-          '149:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '187:39'), alter(own, { histories })),
+          '187:7',
         ),
       })
     }
@@ -312,7 +384,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:153 */
+/** spec/cluster/migration.mu:191 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -325,7 +397,7 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:161 */
+/** spec/cluster/migration.mu:199 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
@@ -334,7 +406,7 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:167)
+ * (spec/cluster/migration.mu:205)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -353,21 +425,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:181)
+ * (spec/cluster/migration.mu:219)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '186:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '224:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '184:20').resource ?? 0, '184:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '222:20').resource ?? 0, '222:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:191)
+ * (spec/cluster/migration.mu:229)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -375,7 +447,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:197 */
+/** spec/cluster/migration.mu:235 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -390,26 +462,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:211) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:249) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '213:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '251:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:217 */
+/** spec/cluster/migration.mu:255 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '219:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '220:24').place ?? 0, '220:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '257:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '258:24').place ?? 0, '258:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:224)
+ * (spec/cluster/migration.mu:262)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

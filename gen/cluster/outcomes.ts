@@ -58,10 +58,11 @@ const file = 'spec/cluster/outcomes.mu'
 const { div, int, itemAt, max, range, replaceAt, round, sum } = partialOps(file)
 
 /**
- * A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
+ * A resource operation. Three tasks call no agent: `compare` compares parameters, `asyncmon` is a failure that an operator reports, and
+ * `expect` prepares the target of a migration (see `cluster/migration`).
  * `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
  * milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
- * (spec/cluster/outcomes.mu:27)
+ * (spec/cluster/outcomes.mu:28)
  */
 export type Job = Rec & {
   readonly name: string
@@ -76,12 +77,12 @@ export type Job = Rec & {
   readonly notifies: Key | null
 }
 
-/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:41) */
+/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:42) */
 export type Instance = Rec & { readonly name: string; readonly number: number | null }
 
 /**
  * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
- * failure. (spec/cluster/outcomes.mu:45)
+ * failure. (spec/cluster/outcomes.mu:46)
  */
 export type Ending = Rec & {
   readonly status: number
@@ -92,7 +93,7 @@ export type Ending = Rec & {
 
 /**
  * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
- * memory. (spec/cluster/outcomes.mu:49)
+ * memory. (spec/cluster/outcomes.mu:50)
  */
 export type Own = Rec & {
   readonly transient: List<Block>
@@ -203,7 +204,7 @@ export const comparisons: List<Change> = List.of<Change>('Same', 'Restarting', '
 
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:52 */
+/** spec/cluster/outcomes.mu:53 */
 export function nodeHistoryOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -212,17 +213,17 @@ export function nodeHistoryOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:62 */
+/** spec/cluster/outcomes.mu:63 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:64 */
+/** spec/cluster/outcomes.mu:65 */
 export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
-/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:67) */
+/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:68) */
 export function isConfigured(job: Job, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
@@ -231,13 +232,13 @@ export function isConfigured(job: Job, cib: Cib): boolean {
 
 /**
  * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
- * counts as its healthy form. (spec/cluster/outcomes.mu:73)
+ * counts as its healthy form. (spec/cluster/outcomes.mu:74)
  */
 export function failed(job: Job, ending: Ending): boolean {
   return isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
 }
 
-/** spec/cluster/outcomes.mu:75 */
+/** spec/cluster/outcomes.mu:76 */
 export function isFailure(task: string, interval: number, expected: number, status: number, given2: number): boolean {
   const code: number = given2 === 190 ? 0 : given2 === 191 ? 8 : given2
   const answered = task === 'monitor' && interval === 0 && (code === 0 || code === 7 || code === 8)
@@ -246,23 +247,23 @@ export function isFailure(task: string, interval: number, expected: number, stat
 
 /**
  * The comparison with the parameters of the last failure, rather than with those of the start. Its expected exit code marks it.
- * (spec/cluster/outcomes.mu:85)
+ * (spec/cluster/outcomes.mu:86)
  */
 export function failureComparisonFor(h: History): Job {
   return alter(jobFor(h, 'compare', 0), { expected: 1 })
 }
 
-/** spec/cluster/outcomes.mu:86 */
+/** spec/cluster/outcomes.mu:87 */
 export function comparesFailure(job: Job): boolean {
   return job.task === 'compare' && job.expected === 1
 }
 
-/** spec/cluster/outcomes.mu:87 */
+/** spec/cluster/outcomes.mu:88 */
 export function awaitsComparison(o: Outcome): boolean {
   return o.latest && o.parameters === 'Unrecorded'
 }
 
-/** spec/cluster/outcomes.mu:89 */
+/** spec/cluster/outcomes.mu:90 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -281,57 +282,57 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 
 /**
  * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
- * (spec/cluster/outcomes.mu:105)
+ * (spec/cluster/outcomes.mu:106)
  */
 export function isAction(task: string): boolean {
-  return !among<string>(task, 'notify', 'reload-agent', 'compare', 'asyncmon')
+  return !among<string>(task, 'notify', 'reload-agent', 'compare', 'asyncmon', 'expect')
 }
 
-/** spec/cluster/outcomes.mu:106 */
+/** spec/cluster/outcomes.mu:107 */
 export function isActionEntry(o: Outcome): boolean {
   return o.interval === 0 && !o.latest && isAction(o.task)
 }
 
-/** spec/cluster/outcomes.mu:107 */
+/** spec/cluster/outcomes.mu:108 */
 export function isMonitorEntry(o: Outcome): boolean {
   return o.interval > 0 && !o.latest
 }
 
-/** spec/cluster/outcomes.mu:109 */
+/** spec/cluster/outcomes.mu:110 */
 export function lastAction(entries: List<Outcome>): Outcome | null {
   return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== -1)))
 }
 
 /**
  * Whether an entry is the pending one of this operation, or the latest result of this monitor.
- * (spec/cluster/outcomes.mu:113)
+ * (spec/cluster/outcomes.mu:114)
  */
 export function tracks(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval && (o.status === -1 || isMonitorEntry(o))
 }
 
-/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:117) */
+/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:118) */
 export function showsFailure(o: Outcome): boolean {
   return !among<number>(o.status, -2, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
 }
 
-/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:121) */
+/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:122) */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
 /**
  * The index after the last history whose name is at most `name`, by binary search.
- * (spec/cluster/outcomes.mu:124)
+ * (spec/cluster/outcomes.mu:125)
  */
 export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '127:3')
-    const middle = div(int(low + high, '128:19'), 2, '128:18')
-    if (compare(itemAt(histories, middle, '129:8').name, name2) <= 0) {
-      low = int(middle + 1, '129:48')
+    round(turn, 64, '128:3')
+    const middle = div(int(low + high, '129:19'), 2, '129:18')
+    if (compare(itemAt(histories, middle, '130:8').name, name2) <= 0) {
+      low = int(middle + 1, '130:48')
     } else {
       high = middle
     }
@@ -341,22 +342,22 @@ export function upperBoundOf(histories: List<History>, name2: string): number {
 
 /**
  * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
- * (spec/cluster/outcomes.mu:135)
+ * (spec/cluster/outcomes.mu:136)
  */
 export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
-  let at2: number = int(behind - 1, '136:12')
+  let at2: number = int(behind - 1, '137:12')
   const limit = behind
-  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '137:21').name === job.name; turn++) {
-    round(turn, limit, '137:3')
-    if (itemAt(histories, at2, '138:8').number === job.number) {
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '138:21').name === job.name; turn++) {
+    round(turn, limit, '138:3')
+    if (itemAt(histories, at2, '139:8').number === job.number) {
       return at2
     }
-    at2 = int(at2 - 1, '139:11')
+    at2 = int(at2 - 1, '140:11')
   }
   return -1
 }
 
-/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:145) */
+/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:146) */
 export function historyOf(own: Own, job: Job): History {
   const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0
@@ -370,17 +371,17 @@ export function historyOf(own: Own, job: Job): History {
         changedSinceStart: null,
         cleanedUp: false,
       })
-    : itemAt(own.histories, at2, '157:10')
+    : itemAt(own.histories, at2, '158:10')
 }
 
-/** spec/cluster/outcomes.mu:159 */
+/** spec/cluster/outcomes.mu:160 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   return historyOf(own, job).outcomes
 }
 
 /**
  * Replaces the job's history. Among the instances of a resource, the most recently written comes last.
- * (spec/cluster/outcomes.mu:162)
+ * (spec/cluster/outcomes.mu:163)
  */
 export function withHistory(own: Own, job: Job, now: History): Own {
   let histories: List<History> = own.histories
@@ -389,36 +390,41 @@ export function withHistory(own: Own, job: Job, now: History): Own {
   if (at2 < 0) {
     return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
   }
-  for (const i of range(int(at2 + 1, '169:13'), int(behind - 1, '169:23'), '169:12').items) {
-    const key = int(i - 1, '169:47')
-    histories = replaceAt(histories, key, itemAt(histories, i, '169:57'), '169:37')
+  for (const i of range(int(at2 + 1, '170:13'), int(behind - 1, '170:23'), '170:12').items) {
+    const key = int(i - 1, '170:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '170:57'), '170:37')
   }
-  const key2 = int(behind - 1, '170:13')
-  histories = replaceAt(histories, key2, now, '170:3')
+  const key2 = int(behind - 1, '171:13')
+  histories = replaceAt(histories, key2, now, '171:3')
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:173 */
+/** spec/cluster/outcomes.mu:174 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
 }
 
-/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:177) */
+/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:178) */
 export function asDefinedBy(history: History, job: Job): History {
   return alter(history, { class: job.class, provider: job.provider, type: job.type, changedSinceStart: null })
 }
 
 /**
  * Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
- * (spec/cluster/outcomes.mu:183)
+ * (spec/cluster/outcomes.mu:184)
  */
 export function cancelsMonitors(job: Job): boolean {
   return job.interval === 0 && isAction(job.task)
 }
 
-/** Records an operation as pending. Notifications are not recorded. (spec/cluster/outcomes.mu:186) */
+/** Whether an operation appears in the history at all. (spec/cluster/outcomes.mu:187) */
+export function isRecorded(job: Job): boolean {
+  return !among<string>(job.task, 'notify', 'expect')
+}
+
+/** Records an operation as pending. (spec/cluster/outcomes.mu:190) */
 export function withPendingOperation(own: Own, job: Job): Own {
-  if (job.task === 'notify') {
+  if (!isRecorded(job)) {
     return own
   }
   let history: History = historyOf(own, job)
@@ -435,7 +441,7 @@ export function withPendingOperation(own: Own, job: Job): Own {
 
 /**
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
- * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:203)
+ * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:207)
  */
 export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
   return outcomesOf(own, job).items.some(
@@ -447,7 +453,7 @@ export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
 /**
  * Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
  * or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
- * (spec/cluster/outcomes.mu:210)
+ * (spec/cluster/outcomes.mu:214)
  */
 export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
   const all = outcomesOf(own, job)
@@ -458,11 +464,11 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
         List.of<number>(0),
         new List<number>(
           indices(all).items.filter(
-            i => isActionEntry(itemAt(all, i, '212:80')) && itemAt(all, i, '212:92').status !== -1
+            i => isActionEntry(itemAt(all, i, '216:80')) && itemAt(all, i, '216:92').status !== -1
           ),
         ),
       ),
-      '212:25',
+      '216:25',
     ),
   )
   return failed(job, ending) && !since.items.some(o => isOfMonitor(o, job) && showsFailure(o))
@@ -470,7 +476,7 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:218)
+ * does. (spec/cluster/outcomes.mu:222)
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   let history: History = historyOf(own, job)
@@ -478,7 +484,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
   const overtaken = begun === null &&
     cancelsMonitors(job) &&
     history.outcomes.items.some(o2 => isActionEntry(o2) && o2.status === -1)
-  if (job.task === 'notify' || overtaken) {
+  if (!isRecorded(job) || overtaken) {
     return own
   }
   history = alter(history, { outcomes: new List<Outcome>(history.outcomes.items.filter(o3 => !tracks(o3, job))) })
@@ -529,7 +535,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
 
 /**
  * Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
- * (spec/cluster/outcomes.mu:258)
+ * (spec/cluster/outcomes.mu:262)
  */
 export function recordAction(history: History, job: Job, result: Outcome): History {
   let history2: History = history
@@ -550,7 +556,7 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
 /**
  * Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
  * recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
- * (spec/cluster/outcomes.mu:274)
+ * (spec/cluster/outcomes.mu:278)
  */
 export function hasRecovered(entries: List<Outcome>): boolean {
   const o = last(new List<Outcome>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== -1)))
@@ -561,7 +567,7 @@ export function hasRecovered(entries: List<Outcome>): boolean {
 /**
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:283)
+ * (spec/cluster/outcomes.mu:287)
  */
 export function completing(begun: Outcome | null, result: Outcome): Outcome {
   if (begun === null) return result
@@ -575,7 +581,7 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
 
 /**
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
- * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:296)
+ * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:300)
  */
 export function provesNothing(history: History, result: Outcome): boolean {
   return history.changedSinceStart !== null &&
@@ -584,7 +590,7 @@ export function provesNothing(history: History, result: Outcome): boolean {
 
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
- * (spec/cluster/outcomes.mu:301)
+ * (spec/cluster/outcomes.mu:305)
  */
 export function withParametersSettled(history: History, result: Outcome): History {
   let history2: History = history
@@ -592,7 +598,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
     return history2
   }
   const change: Change = (result.task === 'compare' && includes(indices(comparisons), result.code)
-    ? itemAt(comparisons, result.code, '304:78')
+    ? itemAt(comparisons, result.code, '308:78')
     : showsFailure(result) ? 'Restarting' : 'Same') as Change
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
@@ -600,7 +606,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
 
 /**
  * Applies the comparison of the last failure, unless the definition has changed again meanwhile.
- * (spec/cluster/outcomes.mu:311)
+ * (spec/cluster/outcomes.mu:315)
  */
 export function withFailureCompared(history: History, result: Outcome): History {
   if (result.parameters !== 'Same') {
@@ -616,10 +622,10 @@ export function withFailureCompared(history: History, result: Outcome): History 
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:320)
+ * (spec/cluster/outcomes.mu:324)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '321:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '325:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -636,12 +642,12 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:335 */
+/** spec/cluster/outcomes.mu:339 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:339) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:343) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -651,7 +657,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
 
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
- * (spec/cluster/outcomes.mu:345)
+ * (spec/cluster/outcomes.mu:349)
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
@@ -665,7 +671,7 @@ export function withoutFailures(h: History): History {
 
 /**
  * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
- * (spec/cluster/outcomes.mu:355)
+ * (spec/cluster/outcomes.mu:359)
  */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -692,7 +698,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:373)
+ * (spec/cluster/outcomes.mu:377)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -701,7 +707,7 @@ export function withoutHistory(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:379 */
+/** spec/cluster/outcomes.mu:383 */
 export function hasConfiguredAgent(h: History, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -710,7 +716,7 @@ export function hasConfiguredAgent(h: History, cib: Cib): boolean {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:383)
+ * (spec/cluster/outcomes.mu:387)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
@@ -719,7 +725,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
 /**
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
- * (spec/cluster/outcomes.mu:388)
+ * (spec/cluster/outcomes.mu:392)
  */
 export function withoutMonitor(own: Own, job: Job): Own {
   const all = outcomesOf(own, job)
@@ -729,16 +735,16 @@ export function withoutMonitor(own: Own, job: Job): Own {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '392:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '396:79')))),
         ),
-        '392:24',
+        '396:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '396:27').latest &&
-    itemAt(current, 1, '396:56').status === 0 &&
-    !showsFailure(itemAt(current, 1, '396:100'))
+    itemAt(current, 0, '400:27').latest &&
+    itemAt(current, 1, '400:56').status === 0 &&
+    !showsFailure(itemAt(current, 1, '400:100'))
   const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
@@ -749,12 +755,12 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** spec/cluster/outcomes.mu:405 */
+/** spec/cluster/outcomes.mu:409 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:408) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:412) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -769,13 +775,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:419)
+ * (spec/cluster/outcomes.mu:423)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:432) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:436) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -784,7 +790,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:438)
+ * (spec/cluster/outcomes.mu:442)
  */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
@@ -792,7 +798,7 @@ export function isSeenRunning(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:442)
+ * (spec/cluster/outcomes.mu:446)
  */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -809,7 +815,7 @@ export function runs(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:453)
+ * (spec/cluster/outcomes.mu:457)
  */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -824,14 +830,14 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:463) */
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:467) */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === 'demote' && showsFailure(o)
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:469) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:473) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

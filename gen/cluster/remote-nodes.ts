@@ -1177,7 +1177,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'e211427bca5d3c587bace705b0485c028092bc9199d208e85ca4e92031d27088',
+  hash: '26be08dbc95473848038557b44b4b25b2bc72727e22c84c3304afbc01a108337',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

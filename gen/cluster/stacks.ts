@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '19863baf666da58b90c1b6c788440c0566c702bc573f5e2b3ccd07aa28c490e8',
+  hash: '2daa205010aa43b34db10f8432b63114e9c55d6acdd1b2ce6c76c9d66751a6d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,7 +18,8 @@ import {
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { type Own, isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
@@ -36,6 +37,28 @@ import { optionsOf } from '../policy/unpack/options.ts'
 
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, replaceAt, valueAt } = partialOps(file)
+
+/** spec/cluster/ticket-loss.mu:195 */
+export type RoleStep = Rec & {
+  readonly host: number
+  readonly name: string
+  readonly number: number | null
+  readonly task: string
+}
+
+export const RoleStepShape: RecordShape = {
+  kind: 'record',
+  name: 'RoleStep',
+  tag: false,
+  fields: [
+    { name: 'host', shape: { kind: 'int' } },
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'task', shape: { kind: 'text' } },
+  ],
+}
+
+const RoleStep$ = maker<RoleStep>('host', 'name', 'number', 'task')
 
 /** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:15) */
 export function dependencies(cib: Cib): List<Ticket> {
@@ -283,13 +306,13 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 }
 
 /**
- * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
+ * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding end of a role, and no dependent
  * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:147)
  */
 export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
     !work.hosts.items.some(host => host.unclean) &&
-    !steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote')) &&
+    !endsAnyRole(steps) &&
     dependencies(work.cib).items.every(t => t.ticket !== ticket || isIdle(work, steps, t))
 }
 
@@ -358,5 +381,29 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
  * that one. (spec/cluster/ticket-loss.mu:185)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
-  return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))
+  return size(waitingIn(work)) !== 0 && endsAnyRole(steps)
+}
+
+/**
+ * Whether a resource is stopped or demoted, and does not regain that role on the same node. A restart must not count: the scheduler
+ * can plan the same one in every transition, as Pacemaker's does behind a clone with an instance that cannot start. Waiting for a graph
+ * without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
+ * (spec/cluster/ticket-loss.mu:190)
+ */
+export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
+  const operations = setOf<RoleStep>(steps.values.map(s => roleStepOf(s)))
+  const reverse2 = mapOf<string, string>([['stop', 'start'], ['demote', 'promote']])
+  return operations.items.some(
+    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '193:77') }))
+  )
+}
+
+/** spec/cluster/ticket-loss.mu:196 */
+export function roleStepOf(step: Step): RoleStep {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { host: h, job } = it
+    return RoleStep$({ host: h, name: job.name, number: job.number, task: job.task })
+  }
+  return RoleStep$({ host: -1, name: '', number: null, task: '' })
 }

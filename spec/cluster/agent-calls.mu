@@ -13,8 +13,8 @@ fn succeeded(status: int, code: int): bool = status == 0 and code == 0
 /// Whether a monitor has found the resource running or promoted, possibly degraded.
 fn foundActive(status: int, code: int): bool = status == 0 and (code == 0 or code == 8 or code == 190 or code == 191)
 
-/// Whether a task may leave the resource active with the parameters of its call, even if it fails.
-fn activates(task: text): bool = task == "start" or task == "migrate_from"
+/// Whether a task may leave the resource active with the parameters of its call, even if it fails. After `expect`, a migration may.
+fn activates(task: text): bool = task in { "start", "expect", "migrate_from" }
 
 fn isSuccessfulReload(task: text, status: int, code: int): bool = task == "reload-agent" and succeeded(status, code)
 
@@ -34,12 +34,14 @@ fn affectsInheritance(job: Job): bool = job.class != "stonith" and job.interval 
 fn inheritedRecordBefore(job: Job): RecordChange =
   if affectsInheritance(job) and activates(job.task) then Remember else Keep
 
-/// The change of the record on disk after a call.
-fn inheritedRecordAfter(job: Job, status: int, code: int, isRecorded: bool): RecordChange =
+/// The change of the record on disk after a call. `asRecorded`: the call had the record's agent and parameters. A probe with others
+/// proves nothing about a resource that a migration may have brought.
+fn inheritedRecordAfter(job: Job, status: int, code: int, isRecorded: bool, asRecorded: bool): RecordChange =
   if not affectsInheritance(job) then Keep
   else if isProbe(job) and foundActive(status, code) and not isRecorded or isSuccessfulReload(job.task, status, code)
     then Remember
-  else if isProbe(job) and status == 0 and code == 7 or job.task == "stop" and succeeded(status, code) then Forget
+  else if isProbe(job) and asRecorded and status == 0 and code == 7 or job.task == "stop" and succeeded(status, code)
+    then Forget
   else Keep
 
 /// The probe by which the next incarnation looks for the job's resource.

@@ -7,8 +7,9 @@
 use policy/cib: Cib, History
 use policy/scheduler: unpackConfiguration
 use policy/unpack/history: unpackHistory
-use cluster/outcomes: Job, NodeHistory, Instance, jobFor, mayRun, nodeHistoryOf, showsFailure, withoutFailures
-use cluster/peers: withNodeHistory
+use cluster/outcomes: Job, NodeHistory, Instance, jobFor, mayRun, nodeHistoryOf, showsFailure, withoutFailures,
+  withoutHistory
+use cluster/peers: isOnline, withNodeHistory
 use cluster/recovery: lineage
 use cluster/steps: defaultOperationTimeout
 
@@ -73,11 +74,32 @@ type Agent = { resource: text, class: text, provider: text, type: text }
 fn markedAndConfigured(own: NodeHistory, cib: Cib): set<Instance> {
   let marked = [h for h in own.histories where h.cleanedUp]
   if marked == [] { return {} }
-  let agents = { Agent(resource: r.name, class: r.class, provider: r.provider, type: r.type) for r in cib.resources }
-  return {
-    instanceOf(h)
-    for h in marked
-    where Agent(resource: h.name, class: h.class, provider: h.provider, type: h.type) in agents
+  let agents = agentsIn(cib)
+  return { instanceOf(h) for h in marked where agentOf(h) in agents }
+}
+fn agentsIn(cib: Cib): set<Agent> =
+  { Agent(resource: r.name, class: r.class, provider: r.provider, type: r.type) for r in cib.resources }
+fn agentOf(h: History): Agent = Agent(resource: h.name, class: h.class, provider: h.provider, type: h.type)
+
+/// For each online host, the inactive resources that the CIB now defines with another agent. Their histories and fail counts are deleted
+/// before the scheduler runs. It would delete them too, but in a graph that already places the resources by those fail counts, and
+/// starts them without a probe by the new agent. `NewAgentProbed` (cluster/models/settling) checks that.
+fn replacedAgents(cib: Cib): map<int, set<text>> {
+  let agents = agentsIn(cib)
+  let names = { r.name for r in cib.resources }
+  var replaced: map<int, set<text>> = {}
+  for n in indices(cib.nodes) {
+    let others = [h for h in nodeHistoryOf(cib.nodes[n]).histories where h.name in names and agentOf(h) not in agents]
+    let inactive = { h.name for h in others } - { h.name for h in others where mayRun(h.entries) }
+    if inactive != {} and isOnline(cib.nodes[n]) { replaced[n] := inactive }
+  }
+  return replaced
+}
+fn withoutReplacedAgents(inout cib: Cib) {
+  for n, names in replacedAgents(cib) {
+    for name in names {
+      cib.nodes[n] := withNodeHistory(cib.nodes[n], withoutHistory(nodeHistoryOf(cib.nodes[n]), name))
+    }
   }
 }
 fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)

@@ -5,6 +5,10 @@
 /// A migratable resource is therefore *in doubt* on each new ring, and while a migration is incomplete. Before it is activated
 /// anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
 /// (cluster/models/migration) check this as `once`.
+///
+/// The resource arrives with the agent and parameters that it has on the source, even if the CIB changes meanwhile. Only those can find
+/// and stop it. A migration therefore begins with the operation `expect` on the target, which records them there (see
+/// `cluster/agent-calls`). `MigrationRedefined` checks that.
 
 use cluster/outcomes: Job, NodeHistory, isObsolete, lastAction, showsFailure, mayRun, outcomesOf,
   withOutdatedParameters, nodeHistoryOf, valueOne, withOutcomes
@@ -86,6 +90,40 @@ fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>)
     }
   }
   return steps
+}
+
+/// Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
+fn withTargetsPrepared(given: map<int, Step>, work: SchedulerState): map<int, Step> {
+  var steps = given
+  var id = (last(keys(given)) ?? 0) + 1
+  let arriving = { work.actions[s.action].resource: s for _, s in given where taskOf(s) == "migrate_from" }
+  for departure, s in given {
+    let arrival = if taskOf(s) == "migrate_to" then get(arriving, work.actions[s.action].resource) else None
+    if arrival is Some(other) {
+      if other.command is RunOperation(h, job) {
+        steps[id] := other with { command: RunOperation(host: h, job: job with { task: "expect" }), after: s.after }
+        steps[departure].after := { id }
+        id := id + 1
+      }
+    }
+  }
+  return steps
+}
+
+/// Makes the stop on the target of an interrupted migration wait for fencing. The resource could otherwise arrive after that stop, when
+/// the target has dropped its record.
+fn withTargetsStoppedLast(steps: map<int, Step>, work: SchedulerState, doubted: set<text>): map<int, Step> {
+  let fencing = { id for id, s in steps where s.command is FenceNode(_, _) and not s.command is FenceNode(_, "on") }
+  if doubted == {} or fencing == {} { return steps }
+  return {
+    id: match s.command {
+      RunOperation(h, job) where job.task == "stop"
+        and job.name in doubted
+        and not mayRun(outcomesOf(nodeHistoryOf(work.cib.nodes[h]), job)) => s with { after: s.after + fencing }
+      _ => s
+    }
+    for id, s in steps
+  }
 }
 
 fn stepsByName(steps: map<int, Step>): map<text, set<int>> {

@@ -21,7 +21,8 @@ use policy/state: ActionKey
 use policy/values: NameValueSet, Value
 use cluster/agent-order: interruptsMonitors
 
-/// A resource operation. Two tasks call no agent: `compare` compares parameters, and `asyncmon` is a failure that an operator reports.
+/// A resource operation. Three tasks call no agent: `compare` compares parameters, `asyncmon` is a failure that an operator reports, and
+/// `expect` prepares the target of a migration (see `cluster/migration`).
 /// `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
 /// milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
 type Job = {
@@ -102,7 +103,7 @@ fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEn
   )
 
 /// Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
-fn isAction(task: text): bool = task not in { "notify", "reload-agent", "compare", "asyncmon" }
+fn isAction(task: text): bool = task not in { "notify", "reload-agent", "compare", "asyncmon", "expect" }
 fn isActionEntry(o: OpHistoryEntry): bool = o.interval == 0 and not o.isLastFailure and isAction(o.task)
 fn isMonitorEntry(o: OpHistoryEntry): bool = o.interval > 0 and not o.isLastFailure
 
@@ -182,9 +183,12 @@ fn asDefinedBy(history: History, job: Job): History =
 /// Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
 fn cancelsMonitors(job: Job): bool = job.interval == 0 and isAction(job.task)
 
-/// Records an operation as pending. Notifications are not recorded.
+/// Whether an operation appears in the history at all.
+fn isRecorded(job: Job): bool = job.task not in { "notify", "expect" }
+
+/// Records an operation as pending.
 fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
-  if job.task == "notify" { return own }
+  if not isRecorded(job) { return own }
   var history = historyOf(own, job)
   if job.task in { "start", "migrate_from" } or not mayRun(history.entries) {
     history := asDefinedBy(history, job)
@@ -221,7 +225,7 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
   let overtaken =
     begun == None and cancelsMonitors(job) and exists o in history.entries: isActionEntry(o) and o.status == -1
   // An urgent stop may be queued behind this action. It stays pending, and its result will count instead.
-  if job.task == "notify" or overtaken { return own }
+  if not isRecorded(job) or overtaken { return own }
   history.entries := [o for o in history.entries where not tracks(o, job)]
   let result = completing(begun, outcome(job, ending.status, ending.code, ending.at, false))
   if comparesFailure(job) {

@@ -142,12 +142,12 @@ fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.command {
   _ => false
 }
 
-/// Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
+/// Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding end of a role, and no dependent
 /// resource that is active or unprobed.
 fn isVacated(work: SchedulerState, steps: map<int, Step>, ticket: text): bool =
   work.cib.quorate
     and (no host in work.nodes: host.unclean)
-    and (no _, s in steps: taskOf(s) in { "stop", "demote" })
+    and not endsAnyRole(steps)
     and forall t in dependencies(work.cib): t.ticket != ticket or isIdle(work, steps, t)
 
 /// Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
@@ -182,5 +182,18 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
 
 /// Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
 /// that one.
-fn handsOver(work: SchedulerState, steps: map<int, Step>): bool =
-  waitingIn(work) != [] and exists _, s in steps: taskOf(s) in { "stop", "demote" }
+fn handsOver(work: SchedulerState, steps: map<int, Step>): bool = waitingIn(work) != [] and endsAnyRole(steps)
+
+/// Whether a resource is stopped or demoted, and does not regain that role on the same node. A restart must not count: the scheduler
+/// can plan the same one in every transition, as Pacemaker's does behind a clone with an instance that cannot start. Waiting for a graph
+/// without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
+fn endsAnyRole(steps: map<int, Step>): bool {
+  let operations = { roleStepOf(s) for _, s in steps }
+  let reverse = { "stop": "start", "demote": "promote" }
+  return exists o in operations: o.task in keys(reverse) and o with { task: reverse[o.task] } not in operations
+}
+type RoleStep = { host: int, name: text, number: int?, task: text }
+fn roleStepOf(step: Step): RoleStep = match step.command {
+  RunOperation(h, job) => RoleStep(host: h, name: job.name, number: job.number, task: job.task)
+  _ => RoleStep(host: -1, name: "", number: None, task: "")
+}

@@ -6,6 +6,7 @@ use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, N
 use cluster/peers: asFenced, asOnline, withNodeHistory
 use cluster/steps: StepCommand, Step, stepsIn
 use policy/cib: Cib, Promotion
+use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
 use policy/unpack/nodes: isSatellite
 use policy/state: SchedulerState
@@ -95,6 +96,29 @@ fn executePlan(given: ClusterState, plan: Plan, fencer: Fencer): TransitionResul
     ready := readyIn(left, stuck)
   }
   return result
+}
+
+/// Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
+/// It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
+fn causesTransition(before: Cib, result: TransitionResult): bool {
+  let cib = result.cluster.cib
+  return
+    result.failed != {}
+      or result.unanswered != {}
+      or [n.promotions for n in before.nodes] != [n.promotions for n in cib.nodes]
+      or exists action in result.done:
+        match action {
+          RunOperation(_, job) =>
+            (
+              job.task == "demote"
+                and exists n in cib.nodes:
+                  exists h in nodeHistoryOf(n).histories: h.changedSinceStart == Some(Reloadable)
+            )
+              or job.task in { "stop", "demote" } and oppositesIn(cib) != []
+              or job.type == "remote"
+          CancelOperation(_, _) => false
+          _ => true
+        }
 }
 
 /// The steps in `left` that have no predecessor in `left` or `stuck`.

@@ -142,38 +142,42 @@ export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
  * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
- * the others do receive that message, in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
+ * the others do receive that message, in the transitional configuration. `Overhear`: it is cut off when it has received the
+ * next message of another member, which the rest receive only in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
  * `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
  * `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:41)
+ * (spec/cluster/models/abstract-ring.mu:42)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:42 */
+/** spec/cluster/models/abstract-ring.mu:43 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:43 */
+/** spec/cluster/models/abstract-ring.mu:44 */
 export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:44 */
-export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
-
 /** spec/cluster/models/abstract-ring.mu:45 */
-export type BootAlone = Rec & { readonly kind: 'BootAlone' }
+export type Overhear = Rec & { readonly kind: 'Overhear'; readonly alone: NodeId }
 
 /** spec/cluster/models/abstract-ring.mu:46 */
-export type BootTogether = Rec & { readonly kind: 'BootTogether' }
+export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
 
 /** spec/cluster/models/abstract-ring.mu:47 */
-export type Mend = Rec & { readonly kind: 'Mend' }
+export type BootAlone = Rec & { readonly kind: 'BootAlone' }
 
 /** spec/cluster/models/abstract-ring.mu:48 */
-export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
+export type BootTogether = Rec & { readonly kind: 'BootTogether' }
 
 /** spec/cluster/models/abstract-ring.mu:49 */
+export type Mend = Rec & { readonly kind: 'Mend' }
+
+/** spec/cluster/models/abstract-ring.mu:50 */
+export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
+
+/** spec/cluster/models/abstract-ring.mu:51 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:51) */
+/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:53) */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
 export const SaidShape: RecordShape = {
@@ -283,6 +287,13 @@ export const StraddleShape: RecordShape = {
   fields: [{ name: 'alone', shape: { kind: 'node' } }],
 }
 
+export const OverhearShape: RecordShape = {
+  kind: 'record',
+  name: 'Overhear',
+  tag: true,
+  fields: [{ name: 'alone', shape: { kind: 'node' } }],
+}
+
 export const LoseTokenShape: RecordShape = {
   kind: 'record',
   name: 'LoseToken',
@@ -369,7 +380,7 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:54)
+ * (spec/cluster/models/abstract-ring.mu:56)
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
@@ -398,6 +409,7 @@ export interface RoomState {
   readonly carried: SortedMap<NodeId, List<CibWord>>
   readonly torn: SortedSet<NodeId>
   readonly straddled: boolean
+  readonly overhears: boolean
   readonly bootsAlone: boolean
   readonly bootsTogether: boolean
   /** The daemons that have started, and have no ring yet. */
@@ -425,6 +437,7 @@ function freshOfRoom(): RoomState {
     carried: emptyMap<NodeId, List<CibWord>>(),
     torn: emptySet<NodeId>(),
     straddled: false,
+    overhears: false,
     bootsAlone: false,
     bootsTogether: false,
     gathering: emptySet<NodeId>(),
@@ -447,6 +460,7 @@ function copyOfRoom(state: RoomState): Open<RoomState> {
     carried: state.carried,
     torn: state.torn,
     straddled: state.straddled,
+    overhears: state.overhears,
     bootsAlone: state.bootsAlone,
     bootsTogether: state.bootsTogether,
     gathering: state.gathering,
@@ -466,6 +480,7 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .with('Part', () => (x, { body }) => onPart(x, body as Part))
     .with('Tear', () => (x, { body }) => onTear(x, body as Tear))
     .with('Straddle', () => (x, { body }) => onStraddle(x, body as Straddle))
+    .with('Overhear', () => (x, { body }) => onOverhear(x, body as Overhear))
     .with('LoseToken', () => (x, { body }) => onLoseToken(x, body as LoseToken))
     .with('BootAlone', () => x => onBootAlone(x))
     .with('BootTogether', () => x => onBootTogether(x))
@@ -478,12 +493,12 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:94 */
+/** spec/cluster/models/abstract-ring.mu:97 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(18, has(state.off, peer))) {
     state.off = x.wrote(19, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '97:22')))
+    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '100:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
@@ -502,7 +517,7 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:115 */
+/** spec/cluster/models/abstract-ring.mu:118 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(29, without(state.dying, setOf<NodeId>([peer])))
@@ -516,157 +531,170 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:122 */
+/** spec/cluster/models/abstract-ring.mu:125 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:123 */
+/** spec/cluster/models/abstract-ring.mu:126 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(34, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:124 */
+/** spec/cluster/models/abstract-ring.mu:127 */
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
   state.torn = x.wrote(35, setOf<NodeId>([alone]))
   state.straddled = x.wrote(36, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:128 */
+/** spec/cluster/models/abstract-ring.mu:131 */
+function onOverhear(x: RoomWork, { alone }: Overhear): void {
+  const { state } = x
+  state.torn = x.wrote(37, setOf<NodeId>([alone]))
+  state.overhears = x.wrote(38, true)
+}
+
+/** spec/cluster/models/abstract-ring.mu:135 */
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
-  if (x.asked(37, has(keysOf(state.rings), node))) {
+  if (x.asked(39, has(keysOf(state.rings), node))) {
     form(x, peersOf(x, node))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:131 */
+/** spec/cluster/models/abstract-ring.mu:138 */
 function onBootAlone(x: RoomWork): void {
   const { state } = x
-  state.bootsAlone = x.wrote(38, true)
+  state.bootsAlone = x.wrote(40, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:132 */
+/** spec/cluster/models/abstract-ring.mu:139 */
 function onBootTogether(x: RoomWork): void {
   const { state } = x
-  state.bootsTogether = x.wrote(39, true)
+  state.bootsTogether = x.wrote(41, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:133 */
+/** spec/cluster/models/abstract-ring.mu:140 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
   if (!x.asked(
-    40,
+    42,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '134:38'), valueAt(state.rings, b, '134:50'))
+        b => !same(valueAt(state.rings, a, '141:38'), valueAt(state.rings, b, '141:50'))
       )
     ),
-  )) return x.refuse(40)
+  )) return x.refuse(42)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:137 */
+/** spec/cluster/models/abstract-ring.mu:144 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
   if (!x.asked(
-    41,
+    43,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '138:38'), valueAt(state.rings, b, '138:50'))
+        b => same(valueAt(state.rings, a, '145:38'), valueAt(state.rings, b, '145:50'))
       )
     ),
-  )) return x.refuse(41)
+  )) return x.refuse(43)
   x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
-  state.dying = x.wrote(42, keysOf(state.rings))
-  state.rings = x.wrote(43, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(44, emptyMap<NodeId, List<CibWord>>())
-  state.unready = x.wrote(45, emptySet<NodeId>())
-  state.carried = x.wrote(46, emptyMap<NodeId, List<CibWord>>())
+  state.dying = x.wrote(44, keysOf(state.rings))
+  state.rings = x.wrote(45, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(46, emptyMap<NodeId, List<CibWord>>())
+  state.unready = x.wrote(47, emptySet<NodeId>())
+  state.carried = x.wrote(48, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:147 */
+/** spec/cluster/models/abstract-ring.mu:154 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:148 */
+/** spec/cluster/models/abstract-ring.mu:155 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:195 */
+/** spec/cluster/models/abstract-ring.mu:202 */
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
-  if (!x.asked(47, same(get(state.rings, peer), ring))) return x.refuse(47)
-  state.unready = x.wrote(48, without(state.unready, setOf<NodeId>([peer])))
+  if (!x.asked(49, same(get(state.rings, peer), ring))) return x.refuse(49)
+  state.unready = x.wrote(50, without(state.unready, setOf<NodeId>([peer])))
   const view = peersOf(x, peer)
-  if (!x.asked(49, !meets(state.unready, view))) return x.refuse(49) // other members are not ready
+  if (!x.asked(51, !meets(state.unready, view))) return x.refuse(51) // other members are not ready
   x.send(Synced$({ kind: 'Synced', members: view }), view)
   let words: List<Said> = List.of<Said>()
   for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
     words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n }))))
   }
-  if (x.asked(50, size(words) !== 0)) {
+  if (x.asked(52, size(words) !== 0)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
-  state.carried = x.wrote(51, dropKeys(state.carried, view))
+  state.carried = x.wrote(53, dropKeys(state.carried, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:209 */
+/** spec/cluster/models/abstract-ring.mu:216 */
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(52, has(keysOf(state.rings), peer))) return x.refuse(52) // its daemon is being killed
-  if (x.asked(53, has(state.unready, peer))) {
-    state.carried = x.wrote(54, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
+  if (!x.asked(54, has(keysOf(state.rings), peer))) return x.refuse(54) // its daemon is being killed
+  if (x.asked(55, has(state.unready, peer))) {
+    state.carried = x.wrote(56, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
     return
   }
   const view = peersOf(x, peer)
-  state.rounds = x.wrote(55, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
+  state.rounds = x.wrote(57, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
-  for (let turn = 0; x.asked(56, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '218:5')
+  for (let turn = 0; x.asked(58, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '225:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '220:45'), 0, '220:45'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '227:45'), 0, '227:45'), from: n })),
       ),
     )
     state.rounds = x.wrote(
-      57,
+      59,
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '221:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '221:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '228:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '228:46'), 1)] as const
           ),
         ),
       ),
     )
   }
-  if (!x.asked(58, size(words) !== 0)) return x.refuse(58) // the round is not complete
-  if (x.asked(59, has(state.torn, peer))) {
+  if (!x.asked(60, size(words) !== 0)) return x.refuse(60) // the round is not complete
+  if (x.asked(61, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
+    x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
+    part(x, min(state.torn, '234:12'))
+    state.torn = x.wrote(62, emptySet<NodeId>())
+    state.overhears = x.wrote(63, false)
+  } else if (x.asked(64, has(state.torn, peer) && !state.overhears)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
-    if (x.asked(60, state.straddled)) {
+    if (x.asked(65, state.straddled)) {
       x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
     }
-    state.torn = x.wrote(61, emptySet<NodeId>())
-    state.straddled = x.wrote(62, false)
+    state.torn = x.wrote(66, emptySet<NodeId>())
+    state.straddled = x.wrote(67, false)
     part(x, peer)
   } else {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:153 */
+/** spec/cluster/models/abstract-ring.mu:160 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -686,16 +714,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:165 */
+/** spec/cluster/models/abstract-ring.mu:172 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '168:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '175:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:172 */
+/** spec/cluster/models/abstract-ring.mu:179 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -705,7 +733,7 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:178 */
+/** spec/cluster/models/abstract-ring.mu:185 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -718,11 +746,11 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:186 */
+/** spec/cluster/models/abstract-ring.mu:193 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(13, int(state.highest + 1, '187:16'))
-  const ring = Ring$({ rep: min(view, '188:26'), seq: state.highest })
+  state.highest = x.wrote(13, int(state.highest + 1, '194:16'))
+  const ring = Ring$({ rep: min(view, '195:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.unready = x.wrote(15, union(state.unready, view))
@@ -732,17 +760,17 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:92 */
+/** spec/cluster/models/abstract-ring.mu:95 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '92:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '95:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:234 */
+/** spec/cluster/models/abstract-ring.mu:247 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '235:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '248:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -760,69 +788,74 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 155, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 156, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 159, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 160, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 161, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 169, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 173, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 180, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 181, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 182, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'assign', file, line: 183, column: 5, text: 'carried := carried - { node }', field: 'carried' },
-  /* 12 */ { kind: 'if', file, line: 184, column: 8, text: 'others != {}' },
-  /* 13 */ { kind: 'assign', file, line: 187, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 14 */ { kind: 'assign', file, line: 190, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 15 */ { kind: 'assign', file, line: 191, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 16 */ { kind: 'assign', file, line: 192, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
-  /* 17 */ { kind: 'assign', file, line: 193, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 18 */ { kind: 'if', file, line: 95, column: 8, text: 'peer in off' },
-  /* 19 */ { kind: 'assign', file, line: 96, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 20 */ { kind: 'assign', file, line: 97, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 21 */ { kind: 'if', file, line: 101, column: 8, text: 'peer in config.outside' },
-  /* 22 */ { kind: 'assign', file, line: 102, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 23 */ { kind: 'if', file, line: 103, column: 15, text: 'bootsAlone' },
-  /* 24 */ { kind: 'assign', file, line: 104, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 25 */ { kind: 'if', file, line: 107, column: 15, text: 'bootsTogether' },
-  /* 26 */ { kind: 'assign', file, line: 108, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
-  /* 27 */ { kind: 'assign', file, line: 109, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
-  /* 28 */ { kind: 'assign', file, line: 112, column: 7, text: 'gathering := {}', field: 'gathering' },
-  /* 29 */ { kind: 'assign', file, line: 116, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 30 */ { kind: 'assign', file, line: 117, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 31 */ { kind: 'assign', file, line: 118, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
-  /* 32 */ { kind: 'if', file, line: 119, column: 8, text: 'peer in keys(switched)' },
-  /* 33 */ { kind: 'if', file, line: 120, column: 8, text: 'peer in keys(rings)' },
-  /* 34 */ { kind: 'assign', file, line: 123, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 35 */ { kind: 'assign', file, line: 125, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 36 */ { kind: 'assign', file, line: 126, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 37 */ { kind: 'if', file, line: 129, column: 8, text: 'node in keys(rings)' },
-  /* 38 */ { kind: 'assign', file, line: 131, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 39 */ { kind: 'assign', file, line: 132, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
-  /* 40 */ { kind: 'when', file, line: 134, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 41 */ { kind: 'when', file, line: 138, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 42 */ { kind: 'assign', file, line: 141, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 43 */ { kind: 'assign', file, line: 142, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 44 */ { kind: 'assign', file, line: 143, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 45 */ { kind: 'assign', file, line: 144, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 46 */ { kind: 'assign', file, line: 145, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 47 */ { kind: 'when', file, line: 196, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 48 */ { kind: 'assign', file, line: 197, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 49 */ { kind: 'when', file, line: 199, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
-  /* 50 */ { kind: 'if', file, line: 205, column: 8, text: 'words != []' },
-  /* 51 */ { kind: 'assign', file, line: 206, column: 5, text: 'carried := carried - view', field: 'carried' },
-  /* 52 */ { kind: 'when', file, line: 210, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 53 */ { kind: 'if', file, line: 211, column: 8, text: 'peer in unready' },
-  /* 54 */ { kind: 'assign', file, line: 212, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
-  /* 55 */ { kind: 'assign', file, line: 216, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 56 */ { kind: 'while', file, line: 218, column: 11, text: 'due(view) != {}' },
-  /* 57 */ { kind: 'assign', file, line: 221, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 58 */ { kind: 'when', file, line: 223, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 59 */ { kind: 'if', file, line: 224, column: 8, text: 'peer in torn' },
-  /* 60 */ { kind: 'if', file, line: 226, column: 10, text: 'straddled' },
-  /* 61 */ { kind: 'assign', file, line: 227, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 62 */ { kind: 'assign', file, line: 228, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 162, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 163, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 166, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 167, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 168, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 173, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 176, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 180, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 187, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 188, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 189, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 190, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 191, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 194, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'assign', file, line: 197, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 15 */ { kind: 'assign', file, line: 198, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 16 */ { kind: 'assign', file, line: 199, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 17 */ { kind: 'assign', file, line: 200, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 18 */ { kind: 'if', file, line: 98, column: 8, text: 'peer in off' },
+  /* 19 */ { kind: 'assign', file, line: 99, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 20 */ { kind: 'assign', file, line: 100, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 21 */ { kind: 'if', file, line: 104, column: 8, text: 'peer in config.outside' },
+  /* 22 */ { kind: 'assign', file, line: 105, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 23 */ { kind: 'if', file, line: 106, column: 15, text: 'bootsAlone' },
+  /* 24 */ { kind: 'assign', file, line: 107, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 25 */ { kind: 'if', file, line: 110, column: 15, text: 'bootsTogether' },
+  /* 26 */ { kind: 'assign', file, line: 111, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 27 */ { kind: 'assign', file, line: 112, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 28 */ { kind: 'assign', file, line: 115, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 29 */ { kind: 'assign', file, line: 119, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 30 */ { kind: 'assign', file, line: 120, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 31 */ { kind: 'assign', file, line: 121, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 32 */ { kind: 'if', file, line: 122, column: 8, text: 'peer in keys(switched)' },
+  /* 33 */ { kind: 'if', file, line: 123, column: 8, text: 'peer in keys(rings)' },
+  /* 34 */ { kind: 'assign', file, line: 126, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 35 */ { kind: 'assign', file, line: 128, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 36 */ { kind: 'assign', file, line: 129, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 37 */ { kind: 'assign', file, line: 132, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 38 */ { kind: 'assign', file, line: 133, column: 5, text: 'overhears := true', field: 'overhears' },
+  /* 39 */ { kind: 'if', file, line: 136, column: 8, text: 'node in keys(rings)' },
+  /* 40 */ { kind: 'assign', file, line: 138, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 41 */ { kind: 'assign', file, line: 139, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 42 */ { kind: 'when', file, line: 141, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 43 */ { kind: 'when', file, line: 145, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 44 */ { kind: 'assign', file, line: 148, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 45 */ { kind: 'assign', file, line: 149, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 46 */ { kind: 'assign', file, line: 150, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 47 */ { kind: 'assign', file, line: 151, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 48 */ { kind: 'assign', file, line: 152, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 49 */ { kind: 'when', file, line: 203, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 50 */ { kind: 'assign', file, line: 204, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 51 */ { kind: 'when', file, line: 206, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 52 */ { kind: 'if', file, line: 212, column: 8, text: 'words != []' },
+  /* 53 */ { kind: 'assign', file, line: 213, column: 5, text: 'carried := carried - view', field: 'carried' },
+  /* 54 */ { kind: 'when', file, line: 217, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 55 */ { kind: 'if', file, line: 218, column: 8, text: 'peer in unready' },
+  /* 56 */ { kind: 'assign', file, line: 219, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
+  /* 57 */ { kind: 'assign', file, line: 223, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 58 */ { kind: 'while', file, line: 225, column: 11, text: 'due(view) != {}' },
+  /* 59 */ { kind: 'assign', file, line: 228, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 60 */ { kind: 'when', file, line: 230, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 61 */ { kind: 'if', file, line: 231, column: 8, text: 'overhears and torn subset view - { peer }' },
+  /* 62 */ { kind: 'assign', file, line: 235, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 63 */ { kind: 'assign', file, line: 236, column: 7, text: 'overhears := false', field: 'overhears' },
+  /* 64 */ { kind: 'if', file, line: 237, column: 15, text: 'peer in torn and not overhears' },
+  /* 65 */ { kind: 'if', file, line: 239, column: 10, text: 'straddled' },
+  /* 66 */ { kind: 'assign', file, line: 240, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 67 */ { kind: 'assign', file, line: 241, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -844,6 +877,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     },
     { name: 'torn', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'straddled', shape: { kind: 'bool' }, durable: false },
+    { name: 'overhears', shape: { kind: 'bool' }, durable: false },
     { name: 'bootsAlone', shape: { kind: 'bool' }, durable: false },
     { name: 'bootsTogether', shape: { kind: 'bool' }, durable: false },
     { name: 'gathering', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -862,17 +896,17 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:62)
+ * (spec/cluster/models/abstract-ring.mu:64)
  */
 export const Room: Machine<RoomConfig, RoomState, {
-  hears: Gone | Part | Tear | Straddle | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
+  hears: Gone | Part | Tear | Straddle | Overhear | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn,
   messages: Here | Switch | Ready | Carry | KillDaemon | Switched | Formed | Welcome | Synced | Ordered,
 }> = {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '609ee9549d6fdcdd9b179f365120c8ce54ac92822f6b43d6bb18f8cdcbcab7d8',
+  hash: '6fd2d396cd1fa4144c1622011fd8b87375f8bc5a34f2936790fe6558725b93ff',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -883,6 +917,7 @@ export const Room: Machine<RoomConfig, RoomState, {
     PartShape,
     TearShape,
     StraddleShape,
+    OverhearShape,
     LoseTokenShape,
     BootAloneShape,
     BootTogetherShape,
@@ -971,26 +1006,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:263 */
+/** spec/cluster/models/abstract-ring.mu:276 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:264 */
+/** spec/cluster/models/abstract-ring.mu:277 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:268 */
+/** spec/cluster/models/abstract-ring.mu:281 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:269 */
+/** spec/cluster/models/abstract-ring.mu:282 */
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // the input is for an earlier incarnation
@@ -1002,7 +1037,7 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:274 */
+/** spec/cluster/models/abstract-ring.mu:287 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, self, state } = x
   if (!x.asked(4, state.welcomed)) return x.refuse(4) // the input is for an earlier incarnation
@@ -1015,7 +1050,7 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:282 */
+/** spec/cluster/models/abstract-ring.mu:295 */
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
   if (!x.asked(7, state.welcomed)) return x.refuse(7) // the input is for an earlier incarnation
@@ -1027,18 +1062,18 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '291:17') - 1, '291:17'),
+    expected: int(int(2 * config.quorum, '304:17') - 1, '304:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:296 */
+/** spec/cluster/models/abstract-ring.mu:309 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:297 */
+/** spec/cluster/models/abstract-ring.mu:310 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(9, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -1057,13 +1092,13 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:308 */
+/** spec/cluster/models/abstract-ring.mu:321 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:309 */
+/** spec/cluster/models/abstract-ring.mu:322 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(11, state.welcomed)) return x.refuse(11) // the input is for an earlier incarnation
@@ -1074,17 +1109,17 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:317 */
+/** spec/cluster/models/abstract-ring.mu:330 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:319 */
+/** spec/cluster/models/abstract-ring.mu:332 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:320 */
+/** spec/cluster/models/abstract-ring.mu:333 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
   if (x.asked(13, state.welcomed)) {
@@ -1093,12 +1128,12 @@ function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:324 */
+/** spec/cluster/models/abstract-ring.mu:337 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:325 */
+/** spec/cluster/models/abstract-ring.mu:338 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -1126,20 +1161,20 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 326, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 265, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 270, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 3 */ { kind: 'if', file, line: 271, column: 8, text: 'transitional' },
-  /* 4 */ { kind: 'when', file, line: 275, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 5 */ { kind: 'assign', file, line: 277, column: 5, text: 'current := ring', field: 'current' },
-  /* 6 */ { kind: 'if', file, line: 280, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'when', file, line: 283, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 8 */ { kind: 'assign', file, line: 285, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 9 */ { kind: 'if', file, line: 298, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 10 */ { kind: 'if', file, line: 299, column: 10, text: 'config.lagging' },
-  /* 11 */ { kind: 'when', file, line: 310, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 12 */ { kind: 'if', file, line: 311, column: 8, text: 'config.slow' },
-  /* 13 */ { kind: 'if', file, line: 321, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'when', file, line: 339, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 278, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 283, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 3 */ { kind: 'if', file, line: 284, column: 8, text: 'transitional' },
+  /* 4 */ { kind: 'when', file, line: 288, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 5 */ { kind: 'assign', file, line: 290, column: 5, text: 'current := ring', field: 'current' },
+  /* 6 */ { kind: 'if', file, line: 293, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'when', file, line: 296, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 9 */ { kind: 'if', file, line: 311, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 10 */ { kind: 'if', file, line: 312, column: 10, text: 'config.lagging' },
+  /* 11 */ { kind: 'when', file, line: 323, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 12 */ { kind: 'if', file, line: 324, column: 8, text: 'config.slow' },
+  /* 13 */ { kind: 'if', file, line: 334, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1153,7 +1188,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:241) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:254) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
   emits: Dark
@@ -1172,7 +1207,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: 'fd73bd1e2e48dfc427747d3e7614fc4b8e4532bb51e6ab559a88a7c08a44a873',
+  hash: '0ff03f339a7225537fe4c57373ecf737a9c3c2e24a6473c31acc248f842687c9',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,

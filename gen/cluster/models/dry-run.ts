@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '93ba52511e6dab80e552b2c81737559066ce5ca71a4f5402abbffadcc8b238ad',
+  hash: '3c41bf2bb19e58f1e65d56937c1d6f551524d00acbc56e3787212fc6de5c7706',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '31fca80fa94b3e6d92e6c20679557e862f096d1de840413dbe6533f2e162c875',
+  hash: '4c6004d572db869b3bc1b250771d1b0f6ce6f3eabbef23debccee702cb94a6d8',
   config: settings.fields,
   phases: [],
   state: rules.state,

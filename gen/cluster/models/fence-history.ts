@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5a187e690b2e5d76f4caf98482dbeb07aab60f16e2e4ff56e1ee4ed36b42358b',
+  hash: '23d7a02b3a36bbddfa77685c2d8a873579b0a4ecf16e8e98720ba9661b991665',
   config: settings.fields,
   phases: [],
   state: rules.state,

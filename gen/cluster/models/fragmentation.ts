@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '58091f664eceeb947f173e9fd6028a96a12b2326707192a17d1db3bff0c0b752',
+  hash: '78f1ed5d9edc6da846e8af2b30ad141d8865f5ada4cd6b3a846e7780bb95119f',
   config: settings.fields,
   phases: [],
   state: rules.state,

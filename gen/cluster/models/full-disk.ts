@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'f4b6ef3f38d816fe4afe4ece495bd4532ce0728d0610168f8e98d81e819b258f',
+  hash: '464bf342ad961424e3410225d5d558d93501320b3ac14851118b7f2d2d63dda1',
   config: settings.fields,
   phases: [],
   state: rules.state,

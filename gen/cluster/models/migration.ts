@@ -18,17 +18,28 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { activeRecordAfter, usesRecordedCall } from '../../cluster/agent-calls.ts'
 import {
   type Cluster,
+  type CompareParameters,
+  CompareParametersShape,
   type Ended,
   EndedShape,
+  type Execute,
+  ExecuteShape,
+  type ParametersCompared,
+  ParametersComparedShape,
   type Planned,
   PlannedShape,
+  type Reconfigured,
+  ReconfiguredShape,
   type Run,
   RunShape,
+  type Synchronized,
+  SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { set, sized, trial, value } from '../../cluster/models/cibs.ts'
-import { type Fail, FailShape } from '../../cluster/models/world.ts'
+import { type Command, CommandShape, type Fail, FailShape, labelIn } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
@@ -41,33 +52,61 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/migration.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/** spec/cluster/models/migration.mu:15 */
-export type GuestCall = Rec & { readonly kind: 'GuestCall'; readonly job: Job; readonly target: NodeId }
+/** `definition` is the label of the call's parameters. (spec/cluster/models/migration.mu:18) */
+export type GuestCall = Rec & {
+  readonly kind: 'GuestCall'
+  readonly job: Job
+  readonly target: NodeId
+  readonly definition: string
+}
 
-/** spec/cluster/models/migration.mu:16 */
-export type GuestResult = Rec & { readonly kind: 'GuestResult'; readonly job: Job; readonly code: number }
+/** spec/cluster/models/migration.mu:19 */
+export type GuestResult = Rec & {
+  readonly kind: 'GuestResult'
+  readonly job: Job
+  readonly code: number
+  readonly definition: string
+}
+
+/**
+ * Puts the node into standby. A model can bound it apart from another `Command`.
+ * (spec/cluster/models/migration.mu:22)
+ */
+export type Evacuate = Rec & { readonly kind: 'Evacuate' }
 
 export const GuestCallShape: RecordShape = {
   kind: 'record',
   name: 'GuestCall',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'target', shape: { kind: 'node' } }],
+  fields: [
+    { name: 'job', shape: JobShape },
+    { name: 'target', shape: { kind: 'node' } },
+    { name: 'definition', shape: { kind: 'text' } },
+  ],
 }
 
 export const GuestResultShape: RecordShape = {
   kind: 'record',
   name: 'GuestResult',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'code', shape: { kind: 'int' } }],
+  fields: [
+    { name: 'job', shape: JobShape },
+    { name: 'code', shape: { kind: 'int' } },
+    { name: 'definition', shape: { kind: 'text' } },
+  ],
 }
 
-const GuestResult$ = maker<GuestResult>('kind', 'job', 'code')
+export const EvacuateShape: RecordShape = { kind: 'record', name: 'Evacuate', tag: true, fields: [] }
+
+const GuestResult$ = maker<GuestResult>('kind', 'job', 'code', 'definition')
 const copies$ = maker<Copies>('kind', 'job')
-const GuestCall$ = maker<GuestCall>('kind', 'job', 'target')
+const Command$ = maker<Command>('kind', 'wish')
+const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
+const GuestCall$ = maker<GuestCall>('kind', 'job', 'target', 'definition')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/migration.mu:18 */
+/** spec/cluster/models/migration.mu:24 */
 export function migrating(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -76,31 +115,37 @@ export function migrating(given2: Cluster): Cluster {
   })
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:150) */
+/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:220) */
 export function withNewAgent(given2: Cluster): Cluster {
-  let cluster: Cluster = given2
+  let cluster: Cluster = onStandby(given2)
   cluster = alter(cluster, {
     cib: alter(cluster.cib, {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '152:3'), { type: 'Other' }),
-        '152:3',
+        alter(itemAt(cluster.cib.resources, 0, '222:3'), { type: 'Other' }),
+        '222:3',
       ),
     }),
   })
+  return cluster
+}
+
+/** spec/cluster/models/migration.mu:225 */
+export function onStandby(given2: Cluster): Cluster {
+  let cluster: Cluster = given2
   cluster = alter(cluster, {
     cib: alter(cluster.cib, {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '153:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '227:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '153:91').permanent,
+            itemAt(given2.cib.nodes, 0, '227:91').permanent,
           ),
         }),
-        '153:3',
+        '227:3',
       ),
     }),
   })
@@ -109,11 +154,11 @@ export function withNewAgent(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:170)
+ * scheduler reads first. (spec/cluster/models/migration.mu:244)
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '172:15')
+  const guest = itemAt(cib.resources, 0, '246:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -133,6 +178,7 @@ export interface HypervisorsState {
   readonly guests: SortedSet<NodeId>
   readonly unpowered: SortedSet<NodeId>
   readonly starts: number
+  readonly startedAs: string
   /** A start found the guest running, which the cluster did not know. */
   readonly overlooked: boolean
   readonly failing: boolean
@@ -149,6 +195,7 @@ function freshOfHypervisors(): HypervisorsState {
     guests: emptySet<NodeId>(),
     unpowered: emptySet<NodeId>(),
     starts: 0,
+    startedAs: '',
     overlooked: false,
     failing: false,
     armed: emptySet(),
@@ -161,6 +208,7 @@ function copyOfHypervisors(state: HypervisorsState): Open<HypervisorsState> {
     guests: state.guests,
     unpowered: state.unpowered,
     starts: state.starts,
+    startedAs: state.startedAs,
     overlooked: state.overlooked,
     failing: state.failing,
     armed: state.armed,
@@ -178,51 +226,55 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:31 */
+/** spec/cluster/models/migration.mu:39 */
 function onFail(x: HypervisorsWork): void {
   const { state } = x
   state.failing = x.wrote(0, true)
 }
 
-/** spec/cluster/models/migration.mu:32 */
+/** spec/cluster/models/migration.mu:40 */
 function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
   const { state } = x
   state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
   state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:36 */
+/** spec/cluster/models/migration.mu:44 */
 function onPoweredOn(x: HypervisorsWork, { machine }: PoweredOn): void {
   const { state } = x
   state.unpowered = x.wrote(3, without(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:37 */
-function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeId): void {
+/** spec/cluster/models/migration.mu:45 */
+function onGuestCall(x: HypervisorsWork, { job, target, definition }: GuestCall, peer: NodeId): void {
   const { state } = x
   if (!x.asked(4, !has(state.unpowered, peer))) return x.refuse(4) // it has no power
+  const found = has(state.guests, peer) && definition === state.startedAs
   let code: number = 0
   const it = job.task
   if (it === 'start') {
     state.overlooked = x.wrote(5, size(state.guests) !== 0)
     state.guests = x.wrote(6, union(state.guests, setOf<NodeId>([peer])))
-    state.starts = x.wrote(7, int(state.starts + 1, '44:19'))
+    state.starts = x.wrote(7, int(state.starts + 1, '53:19'))
+    state.startedAs = x.wrote(8, definition)
   } else if (it === 'stop') {
-    state.guests = x.wrote(8, without(state.guests, setOf<NodeId>([peer])))
+    if (x.asked(9, found)) {
+      state.guests = x.wrote(10, without(state.guests, setOf<NodeId>([peer])))
+    }
   } else if (it === 'migrate_to') {
-    if (x.asked(9, has(state.guests, peer) && !has(state.unpowered, target))) {
-      state.guests = x.wrote(10, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
+    if (x.asked(11, has(state.guests, peer) && !has(state.unpowered, target))) {
+      state.guests = x.wrote(12, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
     } else {
       code = 1
     }
   } else {
-    code = has(state.guests, peer) ? 0 : 7
+    code = found ? 0 : 7
   }
-  if (x.asked(11, state.failing && among<string>(job.task, 'migrate_to', 'migrate_from'))) {
-    state.failing = x.wrote(12, false)
+  if (x.asked(13, state.failing && among<string>(job.task, 'migrate_to', 'migrate_from'))) {
+    state.failing = x.wrote(14, false)
     code = 1
   }
-  x.send(GuestResult$({ kind: 'GuestResult', job, code }), peer)
+  x.send(GuestResult$({ kind: 'GuestResult', job, code, definition }), peer)
 }
 
 const settingsOfHypervisors: Settings<HypervisorsConfig> = {
@@ -232,19 +284,21 @@ const settingsOfHypervisors: Settings<HypervisorsConfig> = {
 }
 
 const sitesOfHypervisors: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 31, column: 13, text: 'failing := true', field: 'failing' },
-  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
-  /* 2 */ { kind: 'assign', file, line: 34, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'assign', file, line: 36, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
-  /* 4 */ { kind: 'when', file, line: 38, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 5 */ { kind: 'assign', file, line: 42, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 6 */ { kind: 'assign', file, line: 43, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 7 */ { kind: 'assign', file, line: 44, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 8 */ { kind: 'assign', file, line: 46, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 9 */ { kind: 'if', file, line: 47, column: 26, text: 'peer in guests and target not in unpowered' },
-  /* 10 */ { kind: 'assign', file, line: 48, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 11 */ { kind: 'if', file, line: 54, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
-  /* 12 */ { kind: 'assign', file, line: 55, column: 7, text: 'failing := false', field: 'failing' },
+  /* 0 */ { kind: 'assign', file, line: 39, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 42, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'assign', file, line: 44, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
+  /* 4 */ { kind: 'when', file, line: 46, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 5 */ { kind: 'assign', file, line: 51, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 6 */ { kind: 'assign', file, line: 52, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 7 */ { kind: 'assign', file, line: 53, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 8 */ { kind: 'assign', file, line: 54, column: 9, text: 'startedAs := definition', field: 'startedAs' },
+  /* 9 */ { kind: 'if', file, line: 56, column: 20, text: 'found' },
+  /* 10 */ { kind: 'assign', file, line: 56, column: 28, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 11 */ { kind: 'if', file, line: 57, column: 26, text: 'peer in guests and target not in unpowered' },
+  /* 12 */ { kind: 'assign', file, line: 58, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 13 */ { kind: 'if', file, line: 64, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
+  /* 14 */ { kind: 'assign', file, line: 65, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -252,6 +306,7 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
     { name: 'guests', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unpowered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'starts', shape: { kind: 'int' }, durable: false },
+    { name: 'startedAs', shape: { kind: 'text' }, durable: false },
     { name: 'overlooked', shape: { kind: 'bool' }, durable: false },
     { name: 'failing', shape: { kind: 'bool' }, durable: false },
   ],
@@ -261,8 +316,9 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 }
 
 /**
- * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure.
- * (spec/cluster/models/migration.mu:22)
+ * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure. A stop or a
+ * probe with other parameters than those of the start does not find the guest.
+ * (spec/cluster/models/migration.mu:29)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   hears: Fail | PoweredOff | PoweredOn,
@@ -272,7 +328,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: '351c311e51152bd92552ef5cdfacce9c5c73f4520cf751f54f09546e5fb43cac',
+  hash: '0141ab8a2565b5c2d81bc7c5bd00f093eb30420f3a99dced99e9f6b28ea2f522',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -295,6 +351,12 @@ export interface GuestAgentConfig {
 
 export interface GuestAgentState {
   readonly target: NodeId
+  /** The labels of the parameters in the CIB, in that of the latest transition, and in the record. */
+  readonly configured: string
+  readonly planned: string
+  readonly recorded: string | null
+  /** The latest operation is a probe that the controller has added. */
+  readonly reprobing: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -309,6 +371,10 @@ const copies = (job: Job): Copies => copies$({ kind: 'copies', job })
 function freshOfGuestAgent({ self }: GuestAgentGiven): GuestAgentState {
   return {
     target: self,
+    configured: '',
+    planned: '',
+    recorded: null,
+    reprobing: false,
     armed: emptySet(),
   }
 }
@@ -317,6 +383,10 @@ function freshOfGuestAgent({ self }: GuestAgentGiven): GuestAgentState {
 function copyOfGuestAgent(state: GuestAgentState): Open<GuestAgentState> {
   return {
     target: state.target,
+    configured: state.configured,
+    planned: state.planned,
+    recorded: state.recorded,
+    reprobing: state.reprobing,
     armed: state.armed,
   }
 }
@@ -325,43 +395,102 @@ function copyOfGuestAgent(state: GuestAgentState): Open<GuestAgentState> {
 function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
   return match<string, Reaction<GuestAgentWork>>(name)
     .with('start', () => () => {})
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
+    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('Evacuate', () => x => onEvacuate(x))
+    .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
+    .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
     .with('copies', () => (x, { body }) => onCopies(x, body as Copies))
     .with('GuestResult', () => (x, { body }) => onGuestResult(x, body as GuestResult))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:71 */
+/** spec/cluster/models/migration.mu:88 */
+function onSynchronized(x: GuestAgentWork, { cluster }: Synchronized): void {
+  const { state } = x
+  state.configured = x.wrote(3, labelIn(cluster))
+}
+
+/** spec/cluster/models/migration.mu:89 */
+function onReconfigured(x: GuestAgentWork, { cluster }: Reconfigured): void {
+  const { state } = x
+  state.configured = x.wrote(4, labelIn(cluster))
+}
+
+/** spec/cluster/models/migration.mu:90 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
   const assigned = setOf<number | null>(
     transition.work.resources.items.filter(r => r.sort === 'Primitive').map(r => r.place),
   )
   state.target = x.wrote(
-    0,
+    5,
     first(new List<NodeId>(pairs(cluster.hosts).filter(([n, h]) => has(assigned, h)).map(([n, h]) => n))) ?? self,
   )
+  state.planned = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:75 */
+/** spec/cluster/models/migration.mu:95 */
+function onEvacuate(x: GuestAgentWork): void {
+  x.emit(Command$({ kind: 'Command', wish: 'Standby' }))
+}
+
+/** spec/cluster/models/migration.mu:96 */
+function onExecute(x: GuestAgentWork, { job, action }: Execute): void {
+  const { state } = x
+  state.reprobing = x.wrote(7, job.task === 'monitor' && action < 0)
+}
+
+/** spec/cluster/models/migration.mu:97 */
+function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): void {
+  const { state } = x
+  x.emit(ParametersCompared$({
+    kind: 'ParametersCompared',
+    job,
+    change: state.recorded === state.configured ? 'Same' : 'Restarting',
+  }))
+}
+
+/** spec/cluster/models/migration.mu:100 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
-  const { config, self } = x
-  if (x.asked(1, job.task === 'migrate_to')) {
+  const { config, self, state } = x
+  const asRecorded = state.reprobing || usesRecordedCall(job, job.class, job.provider, job.type)
+  const definition: string = asRecorded ? state.recorded ?? state.planned : state.planned
+  const it = job.task
+  if (it === 'expect') {
+    end(x, job, 0, definition)
+  } else if (it === 'migrate_to') {
     x.arm(copies(job), 1000)
   } else {
-    x.send(GuestCall$({ kind: 'GuestCall', job, target: self }), config.room)
+    x.send(GuestCall$({ kind: 'GuestCall', job, target: self, definition }), config.room)
   }
 }
 
-/** spec/cluster/models/migration.mu:82 */
+/** spec/cluster/models/migration.mu:109 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
-  x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target }), config.room)
+  x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target, definition: state.planned }), config.room)
 }
 
-/** spec/cluster/models/migration.mu:83 */
-function onGuestResult(x: GuestAgentWork, { job, code }: GuestResult): void {
+/** spec/cluster/models/migration.mu:110 */
+function onGuestResult(x: GuestAgentWork, { job, code, definition }: GuestResult): void {
+  end(x, job, code, definition)
+}
+
+/** spec/cluster/models/migration.mu:111 */
+function end(x: GuestAgentWork, job: Job, code: number, definition: string): void {
+  const { state } = x
+  const it = activeRecordAfter(job.task, job.interval, 0, code, state.recorded !== null)
+  if (it === 'Remember') {
+    state.recorded = x.wrote(0, definition)
+  } else if (it === 'Forget') {
+    state.recorded = x.wrote(1, null)
+  } else {
+    // the record stays
+  }
+  state.reprobing = x.wrote(2, false)
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
 
@@ -374,37 +503,58 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 73, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
-  /* 1 */ { kind: 'if', file, line: 76, column: 8, text: 'job.task == "migrate_to"' },
+  /* 0 */ { kind: 'assign', file, line: 113, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
+  /* 1 */ { kind: 'assign', file, line: 114, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 2 */ { kind: 'assign', file, line: 117, column: 5, text: 'reprobing := false', field: 'reprobing' },
+  /* 3 */ { kind: 'assign', file, line: 88, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 4 */ { kind: 'assign', file, line: 89, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 5 */ { kind: 'assign', file, line: 92, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
+  /* 6 */ { kind: 'assign', file, line: 93, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 7 */ { kind: 'assign', file, line: 96, column: 29, text: 'reprobing := job.task == "monitor" and action < 0', field: 'reprobing' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
   state: [
     { name: 'target', shape: { kind: 'node' }, durable: false },
+    { name: 'configured', shape: { kind: 'text' }, durable: false },
+    { name: 'planned', shape: { kind: 'text' }, durable: false },
+    { name: 'recorded', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
+    { name: 'reprobing', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfGuestAgent,
   react: reactOfGuestAgent,
   draft: (before, write) => produce<GuestAgentState, Open<GuestAgentState>>(before, write),
 }
 
-/** spec/cluster/models/migration.mu:62 */
+/**
+ * Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does.
+ * (spec/cluster/models/migration.mu:73)
+ */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
-  hears: Planned | Run,
-  emits: Ended,
+  hears: Synchronized | Reconfigured | Planned | Evacuate | Execute | CompareParameters | Run,
+  emits: Ended | Command | ParametersCompared,
   messages: GuestResult | GuestCall,
 }> = {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: '198bf8b4f8ec9e8ebb5236516f757afa4637d74f6e828d5cac21922a34378bd1',
+  hash: 'd903423619a4c68a91d6b52e2a4d8fbba8bbff952d5f28d05c579d492cf7f21b',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,
   timers: [{ kind: 'record', name: 'copies', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [GuestResultShape],
-  hears: [PlannedShape, RunShape],
+  hears: [
+    SynchronizedShape,
+    ReconfiguredShape,
+    PlannedShape,
+    EvacuateShape,
+    ExecuteShape,
+    CompareParametersShape,
+    RunShape,
+  ],
   sends: [GuestCallShape],
-  emits: [EndedShape],
+  emits: [EndedShape, CommandShape, ParametersComparedShape],
   sites: sitesOfGuestAgent,
   rules: rulesOfGuestAgent,
   configure: (self, given) => configure(settingsOfGuestAgent, self, given),

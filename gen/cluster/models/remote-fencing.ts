@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '03376e7c649494a85b43702bda9816b2062ef116090bfec2e36cc94225f41e45',
+  hash: '4ca1713665bf21b5455608bfb006b58822a02b87bafa011796525cb1a4cf65e4',
   config: settings.fields,
   phases: [],
   state: rules.state,

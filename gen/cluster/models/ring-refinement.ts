@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '443c20293f0ae51a2ca5aad49d2ed175ce5a2ef8a69d15313cb7ad51218a9bba',
+  hash: 'b1b042e8c1edb552318e86f81234c56f41e944ecdd983fd8b2f39d1f5b469dd2',
   config: settings.fields,
   phases: [],
   state: rules.state,

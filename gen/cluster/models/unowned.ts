@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '3bfd996e4169b2ba18c6ef084815c8dcb0c78ffa751b2697d307f9d46dd6f7e8',
+  hash: '357a2452d2b8657cab0bb9507ab9d5ea113c08bfba5d58542426f74213fcce2f',
   config: settings.fields,
   phases: [],
   state: rules.state,

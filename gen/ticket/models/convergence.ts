@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'a1794906fde55f704362b095c67146f660b7632ca472bd087d148d32a9d4214c',
+  hash: '4223820bf990addad11c4c0b07e31c0a1ef0e8c344542e269cc2e56ed37708d2',
   config: settings.fields,
   phases: [],
   state: rules.state,

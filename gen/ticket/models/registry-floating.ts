@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '3b5d296348f87974733a0e5606e81f875cda6b89daeac49f74a6645a0899e01e',
+  hash: '1ac2dcb383222092ea2feb03371e9a75ae7c701bffec79718867658e9c73b9cf',
   config: settings.fields,
   phases: [],
   state: rules.state,

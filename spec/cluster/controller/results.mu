@@ -4,7 +4,8 @@
 /// step, and aborts the transition if the result was not expected.
 
 use cluster/outcomes: Job, AgentResult, historyOf, isNewFailure, mustRecord, sameResource, isProbe, withUnfencedMark,
-  failed
+  withOutdatedParameters, failed
+use cluster/agent-calls: foundActive
 use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
 use cluster/migration: arrivals, concerns, isReprobe
@@ -27,6 +28,11 @@ part of Controller {
         let reprobe = exists id in mine: isReprobe(steps[id])
         finish(mine)
         if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
+        // Such a probe has the parameters of the migration, which the CIB may have changed since.
+        if reprobe and foundActive(ending.status, ending.code) {
+          setHostHistory(h, withOutdatedParameters(hostHistory(h), { job.name }))
+          if from == self { own := withOutdatedParameters(own, { job.name }) }
+        }
         // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
         if job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) {
           abortTransition("a demotion has replaced a reload")

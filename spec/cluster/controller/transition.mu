@@ -10,10 +10,10 @@ use cluster/outcomes: mayRun, Job, NodeHistory, nodeHistoryOf, sameResource, wit
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
 use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, scheduleWithoutDeadlock, withReprobes,
-  withSafeMigrations, withoutOldRoutes
+  withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes
 use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
-use cluster/cleanup: ownProbesDue, withoutCleanedUp
+use cluster/cleanup: ownProbesDue, replacedAgents, withoutCleanedUp
 use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
@@ -135,8 +135,12 @@ part of Controller {
     }
   }
 
-  /// Begins the operations whose results the scheduler needs: comparisons of parameters, and after them the controller's own probes.
+  /// Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
+  /// after them the controller's own probes.
   routine examineResources() {
+    for h, names in replacedAgents(replica.cluster.cib) {
+      for name in names { deleteHistory(h, name) }
+    }
     let cib = replica.cluster.cib
     for h in [h for h in indices(cib.nodes) where isOnline(cib.nodes[h])] {
       let comparisons = comparisonsDue(hostHistory(h))
@@ -188,6 +192,8 @@ part of Controller {
     let deferred = { s.action for _, s in all } - { s.action for id, s in steps where id >= 0 }
     if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
     if not partial { steps := withReprobes(steps, transition.work, doubted) }
+    if not urgent { steps := withTargetsStoppedLast(steps, transition.work, doubted) }
+    if not urgent { steps := withTargetsPrepared(steps, transition.work) }
     exposed := doubted != {} and hasUnfenced(all, transition.work)
     index := indexOf(steps)
     due := keys(steps)
@@ -295,9 +301,7 @@ part of Controller {
           else "the history shows the agent with which the resource has to be stopped"
         // Another transition must probe the resource, and may start it where its failures had banned it.
         if withoutHistory(hostHistory(h), name) != hostHistory(h) { partial := true }
-        setHostHistory(h, withoutHistory(hostHistory(h), name))
-        commandSatellite(h, DropHistory(name))
-        if Some(h) == place() { own := withoutHistory(own, name) }
+        deleteHistory(h, name)
       }
       // A migration may still arrive, so the node cannot claim to run nothing. It leaves uncleanly, and will be fenced.
       ShutDownNode(h) where exposed => if Some(h) == place() {
@@ -314,6 +318,12 @@ part of Controller {
       }
       _ => ignore "pseudo-actions and fencing need no work here"
     }
+  }
+
+  routine deleteHistory(host: int, name: text) {
+    setHostHistory(host, withoutHistory(hostHistory(host), name))
+    commandSatellite(host, DropHistory(name))
+    if Some(host) == place() { own := withoutHistory(own, name) }
   }
 
   /// Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler

@@ -35,12 +35,14 @@ signal Booted(boots: int)
 signal DaemonExited as "Dark"
 
 /// Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
-/// the others do receive that message, in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
+/// the others do receive that message, in the transitional configuration. `Overhear`: it is cut off when it has received the
+/// next message of another member, which the rest receive only in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
 /// `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
 /// `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
 signal Part(alone: Node)
 signal Tear(alone: Node)
 signal Straddle(alone: Node)
+signal Overhear(alone: Node)
 signal LoseToken(node: Node)
 signal BootAlone
 signal BootTogether
@@ -80,6 +82,7 @@ machine Room {
     carried: map<Node, list<ControllerMessage>> = {}
     torn: set<Node> = {}
     straddled: bool = false
+    overhears: bool = false
     bootsAlone: bool = false
     bootsTogether: bool = false
     /// The daemons that have started, and have no ring yet.
@@ -124,6 +127,10 @@ machine Room {
   on Straddle(alone) {
     torn := { alone }
     straddled := true
+  }
+  on Overhear(alone) {
+    torn := { alone }
+    overhears := true
   }
   on LoseToken(node) {
     if node in keys(rings) { form(peersOf(node)) }
@@ -221,7 +228,13 @@ machine Room {
       rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }
     }
     when words != [] else "the round is not complete"
-    if peer in torn {
+    if overhears and torn subset view - { peer } {
+      send Ordered(words) to torn
+      send Ordered(words, transitional: true) to view - torn
+      part(min(torn))
+      torn := {}
+      overhears := false
+    } else if peer in torn and not overhears {
       send Ordered(words) to peer
       if straddled { send Ordered(words, transitional: true) to view - { peer } }
       torn := {}

@@ -2,28 +2,36 @@
 
 use cluster/properties: PoweredOff, PoweredOn
 use cluster/controller: Controller
-use cluster/messages: Cluster, Planned, RunAgent, AgentExited
+use cluster/agent-calls: activeRecordAfter, usesRecordedCall
+use cluster/messages: Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters, ParametersCompared,
+  Reconfigured, Synchronized
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/outcomes: AgentResult, Job
 use cluster/replication: Replicator
 use cluster/models/cibs: set, sized, trial, value
-use cluster/models/world: FragileDisk, Console, Command, OperatorRequest, Fail
-use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Tear, Kill
+use cluster/models/world: FragileDisk, Console, Command, OperatorRequest, Fail, labelIn
+use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Overhear, Kill
 
-message GuestCall(job: Job, target: Node)
-message GuestResult(job: Job, code: int)
+/// `definition` is the label of the call's parameters.
+message GuestCall(job: Job, target: Node, definition: text)
+message GuestResult(job: Job, code: int, definition: text)
+
+/// Puts the node into standby. A model can bound it apart from another `Command`.
+signal Evacuate
 
 fn migrating(given: Cluster): Cluster =
   given with { cib: given.cib with { resourceDefaults: set({ "allow-migrate": value("true", Some(true), None) }) } }
 
-/// Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure.
+/// Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure. A stop or a
+/// probe with other parameters than those of the start does not find the guest.
 machine Hypervisors {
   state {
     guests: set<Node> = {}
     unpowered: set<Node> = {}
     starts: int = 0
+    startedAs: text = ""
     /// A start found the guest running, which the cluster did not know.
     overlooked: bool = false
     failing: bool = false
@@ -34,53 +42,79 @@ machine Hypervisors {
     unpowered := unpowered + { machine }
   }
   on PoweredOn(machine) { unpowered := unpowered - { machine } }
-  on GuestCall(job, target) from peer {
+  on GuestCall(job, target, definition) from peer {
     when peer not in unpowered else "it has no power"
+    let found = peer in guests and definition == startedAs
     var code = 0
     match job.task {
       "start" => {
         overlooked := guests != {}
         guests := guests + { peer }
         starts := starts + 1
+        startedAs := definition
       }
-      "stop" => guests := guests - { peer }
+      "stop" => if found { guests := guests - { peer } }
       "migrate_to" => if peer in guests and target not in unpowered {
         guests := guests - { peer } + { target }
       } else {
         code := 1
       }
-      _ => code := if peer in guests then 0 else 7
+      _ => code := if found then 0 else 7
     }
     if failing and job.task in { "migrate_to", "migrate_from" } {
       failing := false
       code := 1
     }
-    send GuestResult(job, code: code) to peer
+    send GuestResult(job, code: code, definition: definition) to peer
   }
 }
 
+/// Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does.
 machine GuestAgent {
   config {
     room: Node
   }
   state {
     target: Node = self
+    /// The labels of the parameters in the CIB, in that of the latest transition, and in the record.
+    configured: text = ""
+    planned: text = ""
+    recorded: text? = None
+    /// The latest operation is a probe that the controller has added.
+    reprobing: bool = false
   }
   timer copies(job: Job) = 1s
 
+  on Synchronized(cluster) { configured := labelIn(cluster) }
+  on Reconfigured(cluster) { configured := labelIn(cluster) }
   on Planned(transition, cluster) {
     let assigned = { r.assignedNode for r in transition.work.resources where r.variant == Primitive }
     target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self
+    planned := labelIn(cluster)
+  }
+  on Evacuate { emit Command(wish: Standby) }
+  on Execute(job, action) { reprobing := job.task == "monitor" and action < 0 }
+  on CompareParameters(job) {
+    emit ParametersCompared(job, change: if recorded == Some(configured) then Same else Restarting)
   }
   on RunAgent(job) {
-    if job.task == "migrate_to" {
-      arm copies(job)
-    } else {
-      send GuestCall(job, target: self) to config.room
+    let asRecorded = reprobing or usesRecordedCall(job, job.class, job.provider, job.type)
+    let definition = if asRecorded then recorded ?? planned else planned
+    match job.task {
+      "expect" => end(job, 0, definition)
+      "migrate_to" => arm copies(job)
+      _ => send GuestCall(job, target: self, definition: definition) to config.room
     }
   }
-  on copies(job) { send GuestCall(job, target: target) to config.room }
-  on GuestResult(job, code) {
+  on copies(job) { send GuestCall(job, target: target, definition: planned) to config.room }
+  on GuestResult(job, code, definition) { end(job, code, definition) }
+  routine end(job: Job, code: int, definition: text) {
+    match activeRecordAfter(job.task, job.interval, 0, code, recorded != None) {
+      Remember => recorded := Some(definition)
+      Forget => recorded := None
+      Keep => ignore "the record stays"
+    }
+    reprobing := false
     emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
   }
 }
@@ -106,7 +140,7 @@ model Migration {
       and forall a, b in members: a.up and a.Controller.phase == Acting and a.steps == {} and a.replica == b.replica
   always once: forall o in room: size(o.guests) <= 1 and not o.overlooked
   sometimes live: (forall o in room: o.guests == { 2 } and o.starts == 1) and forall n in members: n.steps == {}
-  expect holds, distinct 109
+  expect holds, distinct 212
 }
 
 /// The source is cut off at any point, and continues until it is fenced.
@@ -116,7 +150,7 @@ model MigrationSourceLost of Migration {
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 99_668
+  expect holds, distinct 81_139
 }
 
 model MigrationTargetLost of Migration {
@@ -124,7 +158,7 @@ model MigrationTargetLost of Migration {
     gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds, distinct 31_755
+  expect holds, distinct 37_981
 }
 
 /// A half of the migration reports a failure.
@@ -133,23 +167,63 @@ model MigrationFails of Migration {
     operator Fail at room <= 1
   }
   sometimes recovers: forall o in room: o.guests != {} and o.starts == 2
-  expect holds, distinct 6_042
+  expect holds, distinct 6_248
 }
 
-/// The ring breaks when the request has reached only the source, which begins a migration that no other node knows of.
+/// The ring breaks when only the source has seen the target's `expect` end. It begins a migration that no other node knows of.
 model MigrationUnseen of Migration {
   world {
     gone after DaemonExited
-    operator Tear(alone in { 1 }) at room <= 1
+    operator Overhear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds, distinct 49_792
+  expect holds, distinct 50_304
+}
+
+/// The guest's parameters change at any point of a migration that may fail. Only the old ones find it on the target.
+model MigrationRedefined of Migration {
+  nodes members { Console { base: onStandby(migrating(sized(3))) } }
+  world {
+    operator Command(wish in { Redefine }) at 3 <= 1
+    operator Evacuate at 1 <= 1
+    operator Fail at room <= 1
+  }
+  always changeApplied:
+    (forall n in members: n.up and n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
+  expect holds, distinct 436_294
+}
+
+/// The source is also cut off, so that the target may have to find the guest by a probe.
+model MigrationRedefinedSourceLost of MigrationRedefined {
+  world {
+    gone after DaemonExited
+    operator Part(alone in { 1 }) at room <= 1
+    operator Fail at room <= 0
+  }
+  always changeApplied:
+    (forall n in members: not n.up or n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
+  expect holds, distinct 790_178
+}
+
+/// The parameters change after a migration that only the source knows of, so only a repeated probe can find the guest.
+model MigrationRedefinedUnseen of MigrationRedefinedSourceLost {
+  world {
+    operator Part(alone in { 1 }) at room <= 0
+    operator Overhear(alone in { 1 }) at room <= 1
+    timers early <= 1
+  }
+  within changedLater: 3.wishes == [] or 3.Controller.members == { 2, 3 }
+  expect holds, distinct 141_072
 }
 
 /// The guest has another agent, and node 1 is in standby.
 fn withNewAgent(given: Cluster): Cluster {
-  var cluster = given
+  var cluster = onStandby(given)
   cluster.cib.resources[0].type := "Other"
+  return cluster
+}
+fn onStandby(given: Cluster): Cluster {
+  var cluster = given
   cluster.cib.nodes[0].permanent := set({ "standby": value("true", Some(true), None) }) + given.cib.nodes[0].permanent
   return cluster
 }
@@ -162,7 +236,7 @@ model MigrationNewAgent of Migration {
   }
   always changeApplied: forall o in room: o.guests == { 2 } implies o.starts == 2
   sometimes live: forall o in room: o.guests == { 2 }
-  expect holds, distinct 230
+  expect holds, distinct 758
 }
 
 /// The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
@@ -189,7 +263,7 @@ model MigrationOfClone of Migration {
   always undisturbed: forall o in room: o.guests != {}
   sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
   always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
-  expect holds, distinct 3_592
+  expect holds, distinct 5_977
 }
 
 /// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
@@ -207,5 +281,5 @@ model MigrationOfCloneProbed of MigrationOfClone {
   }
   always undisturbed: true
   within rings: forall o in room: o.highest <= 4
-  expect holds, distinct 20_502
+  expect holds, distinct 23_340
 }

@@ -4,7 +4,7 @@ use cluster/controller: Controller
 use cluster/attributes: Attributes
 use cluster/models/attributes: AttributeDampened, ScoreDuringReform, ScoreFenced, ScoreNotified, ScoreRestart
 use cluster/models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost,
-  MigrationUnseen
+  MigrationRedefined, MigrationRedefinedSourceLost, MigrationRedefinedUnseen, MigrationUnseen
 
 /// A peer's request is repeated on the next ring, and reaches the next incarnation.
 mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
@@ -81,9 +81,28 @@ mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
   caught by changeApplied
 }
 
+/// The target has no record of the parameters with which the guest arrives, and stops it with those of the changed CIB.
+mutant MigrationTargetUnprepared of Controller on MigrationRedefined {
+  change `steps := withTargetsPrepared(steps, transition.work)` to ``
+  caught by once
+}
+
+/// The target stops the guest before the source is fenced, and so drops its record before the guest arrives.
+mutant MigrationTargetStoppedEarly of Controller on MigrationRedefinedSourceLost {
+  change `steps := withTargetsStoppedLast(steps, transition.work, doubted)` to ``
+  caught by once
+}
+
+/// A guest that a repeated probe finds is taken to have the parameters of the CIB.
+mutant ArrivalTakenForCurrent of Controller on MigrationRedefinedUnseen {
+  change `if reprobe and foundActive(` to `if false and foundActive(`
+  caught by changeApplied
+}
+
 /// The target of a partial migration is probed again like any other node.
 mutant ProbesMigrationTarget of Controller on MigrationOfClone {
-  change `work, doubted)` to `work with { resources: [r with { assignedNode: None }
+  change `withReprobes(steps, transition.work, doubted)` to `withReprobes(steps,
+    transition.work with { resources: [r with { assignedNode: None }
     for r in transition.work.resources] }, doubted)`
   caught by undisturbed
 }

@@ -22,7 +22,7 @@ export interface AgentCalls {
   readonly ended: (operation: Operation, result: ActionResult) => void
   /** Remembers the call as its resource's last failure. */
   readonly failed: (operation: Operation) => void
-  /** Compares the parameters of a `compare` job with those that its resource runs with, or last failed with. Undefined if those are not known. */
+  /** Compares the parameters of a `compare` job with those that its resource runs with, or last failed with. Undefined if those are not known, or belong to another agent. */
   readonly driftOf: (job: Job) => Drift | undefined
 }
 
@@ -109,7 +109,7 @@ export function agentCalls(sources: Sources): AgentCalls {
       calls.delete(key(job))
       const running = (comparesFailure(job) ? lastFailed : active).get(instanceOf(job))
       const wanted = defined(attributes.parameters)
-      if (!running) return undefined
+      if (!running || !hasAgentOf(running, job)) return undefined
       const names = [...new Set([...wanted.keys(), ...running.parameters.keys()])].filter(
         name => name !== 'crm_feature_set' && wanted.get(name) !== running.parameters.get(name),
       )
@@ -214,6 +214,10 @@ function refreshed(call: Call, job: Job, plan: Plan): Call {
   // Each transition may number anonymous instances differently.
   const meta = { ...now.attributes.meta, clone: call.attributes.meta.clone }
   return { ...now, attributes: { ...now.attributes, meta } }
+}
+
+function hasAgentOf({ standard, provider, type }: Operation, job: Job): boolean {
+  return standard === job.class && provider === job.provider && type === job.type
 }
 
 /** `started` holds the parameters of the recorded call, if the job uses that. */

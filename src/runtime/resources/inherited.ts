@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { inheritedProbe, inheritedRecordAfter, inheritedRecordBefore } from '../../../gen/cluster/agent-calls.ts'
 import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
@@ -81,9 +82,11 @@ export function inheritanceOf(
     }
   }
 
-  function note(job: Job, { resource, parameters, meta }: Operation, result?: ActionResult): void {
+  function note(job: Job, operation: Operation, result?: ActionResult): void {
+    const { resource, parameters, meta } = operation
+    const entry = entries.get(resource)
     const change = result
-      ? inheritedRecordAfter(job, result.status, result.code, entries.has(resource))
+      ? inheritedRecordAfter(job, result.status, result.code, entry !== undefined, isCallOf(entry, operation))
       : inheritedRecordBefore(job)
     // The CIB may change while an agent runs.
     if (!result && job.task === 'reload-agent') reloading.set(resource, configuredNow(job))
@@ -112,15 +115,15 @@ export function inheritanceOf(
       if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes) }))
     },
     probeOf: job => {
-      const { class: standard, provider, type, task, interval } = job
+      const { task, interval } = job
       const resource = instanceOf(job)
       const entry = entries.get(resource)
       return (
         entry && {
           resource,
-          standard,
-          provider,
-          type,
+          standard: entry.probe.class,
+          provider: entry.probe.provider,
+          type: entry.probe.type,
           task,
           interval,
           timeout: Math.max(job.timeout, entry.probe.timeout),
@@ -130,6 +133,11 @@ export function inheritanceOf(
       )
     },
   }
+}
+
+function isCallOf(entry: Entry | undefined, { standard, provider, type, parameters }: Operation): boolean {
+  if (entry?.probe.class !== standard || entry.probe.provider !== provider || entry.probe.type !== type) return false
+  return isDeepStrictEqual(new Map(entry.parameters), new Map(parameters))
 }
 
 function entryOf({ probe, configured, parameters, meta }: Record<string, Json>): Entry {

@@ -23,6 +23,9 @@ interface Jobs extends Listener {
 /** Limits the exit reason that every member stores. The local log has the full text. */
 const maxReasonLength = 256
 
+/** The result of `expect`, which records its call and runs no agent. */
+const recordedOnly: ActionResult = { status: statuses.done, code: codes.ok }
+
 /** Runs the jobs of a ring node, and reports their results to the controller. */
 export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
   const { cluster, here } = context
@@ -95,7 +98,7 @@ export function jobRunner(
     inherited?.note(job, operation)
     const { resource, interval } = operation
     const [ended, settling] = await Promise.all([
-      throttle.run(operation, delay),
+      job.task === 'expect' ? recordedOnly : throttle.run(operation, delay),
       stops === 'settles' && notice?.planned === 'Local' && metadataOf(operation).then(one => one.settles),
     ])
     const { status, code } = ended

@@ -7,6 +7,7 @@ export function resultText(job: Job, { status, code: exit, reason }: ActionResul
   const { name, task, interval, expected } = job
   const code = undegraded(exit)
   if (interval > 0 && (code === expected || status === statuses.cancelled)) return undefined
+  if (task === 'expect') return `${name} is expected to migrate here`
   const probed = task === 'monitor' && interval === 0 ? probeResults[code] : undefined
   if (probed !== undefined) return `${name} ${probed}`
   const why = reason === undefined ? '' : `: ${reason}`

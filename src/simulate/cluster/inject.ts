@@ -97,6 +97,9 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       endProcess(world, process)
       if (kind === 'state-torn') machine.disk.tear(folders[unit])
       else machine.disk.restore(folders[unit], kind === 'state-lost' ? -1 : world.clock.now() - 1000 * amount)
+      // The fifth guarantee does not cover a resource whose record is replaced by that of an earlier definition.
+      if (kind === 'state-stale')
+        for (const [name, change] of machine.definitions) if (change > 0) doubt(world, machine, name, 'action')
       if (kind === 'state-lost') machine.sockets.delete(unit)
       for (const one of world.observers) one.stateLost?.(machine, unit)
       return undefined

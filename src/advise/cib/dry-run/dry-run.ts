@@ -1,3 +1,4 @@
+import { withoutReplacedAgents } from '../../../../gen/cluster/cleanup.ts'
 import { withSafeMigrationsByDigest } from '../../../../gen/cluster/migration.ts'
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
@@ -71,10 +72,11 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
     proposal,
     now,
   )
-  const { scene, subject } = after
-  const deeds = scene.done.items
+  const { reaction, scene, subject } = after
+  const deeds = reaction.done.items
   const present = placementsByResource(planOf(before.subject.input.cib).survey, before.subject)
-  const resources = placementsByResource(scene.survey, subject)
+  const resources = placementsByResource(reaction.survey, subject)
+  const later = placementChanges(resources, placementsByResource(scene.survey, subject))
   const known = warningsOf(before)
   const kept = unstoppedOrphans(present, after)
   const interim = interimRoles(present, resources, deeds, subject)
@@ -88,6 +90,10 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
       ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== 'Rests'),
       ...interim.map(
         one => `${one.resource} would be ${one.promoted ? 'promoted' : 'started'} on ${one.node} for a moment.`,
+      ),
+      ...later.map(
+        ({ what, resource, nodes }) =>
+          `The next event would also cause this: ${what} ${resource} (${nodes.join(', ')}).`,
       ),
       ...kept.map(name => `${name} stays active, although it is no longer configured.`),
     ],
@@ -144,18 +150,19 @@ function withTransient(root: Element, { transient }: Proposal): Element {
   }))
 }
 
-function settled(root: Element, proposal: Proposal, now: number): Settled {
+/** `reaction` is the part of `scene` that follows without another event. */
+function settled(root: Element, proposal: Proposal, now: number): Settled & { readonly reaction: Scene } {
   const subject = new Subject(documentOf(root, now))
   const scope = scopeOf(subject.document, subject.input)
   const reactor = new Reactor(scope.site, newTally())
   // A reactor caches plans by status alone, so each configuration needs its own.
   const interim =
     proposal.interim && new Reactor(scope.site, newTally()).settle(reconfigured(scope, proposal.interim).start)
-  const last = reactor.settle(
-    interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal),
-  )
-  const scene: Scene = rec({ ...last, done: new List([...(interim?.done ?? []), ...last.done]) })
-  return { subject, reactor, scene, scope: { ...scope, start: scene.at } }
+  const start = interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal)
+  const afterInterim = (last: Scene): Scene =>
+    rec({ ...last, done: new List([...(interim?.done ?? []), ...last.done]) })
+  const scene = afterInterim(reactor.settle(start))
+  return { subject, reactor, scene, reaction: afterInterim(reactor.react(start)), scope: { ...scope, start: scene.at } }
 }
 
 function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): Situation {
@@ -168,7 +175,10 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
     if (one.name === confirmFenced) return asFenced(one)
     return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one
   })
-  return rec({ ...start, cib: withSafeMigrationsByDigest(rec({ ...cib, nodes: new List(nodes) })) })
+  return rec({
+    ...start,
+    cib: withSafeMigrationsByDigest(withoutReplacedAgents(rec({ ...cib, nodes: new List(nodes) }))),
+  })
 }
 
 function changesOf(

@@ -10,7 +10,14 @@ import {
   type Violation,
   violationsIn,
 } from '../../../../gen/survival/properties.ts'
-import { executePlan, maxTransitions, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
+import {
+  causesTransition,
+  executePlan,
+  maxTransitions,
+  type Plan,
+  planOf,
+  type Round,
+} from '../../../../gen/survival/reaction.ts'
 import type { Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
 
@@ -58,8 +65,17 @@ export class Reactor {
     return { scene, violations }
   }
 
-  /** Executes transitions until one is empty, a CIB repeats, or `mostRounds` is reached. */
+  /** Executes transitions until one is empty, a CIB repeats, or `maxTransitions` is reached. */
   settle(from: Situation): Scene {
+    return this.#run(from, () => true)
+  }
+
+  /** The same, but only for as long as a controller goes on by itself. */
+  react(from: Situation): Scene {
+    return this.#run(from, causesTransition)
+  }
+
+  #run(from: Situation, goesOn: (before: Cib, round: Round) => boolean): Scene {
     const keys: string[] = []
     const rounds: Round[] = []
     for (let at = from; ; ) {
@@ -73,6 +89,8 @@ export class Reactor {
       const round = executePlan(at, plan, this.#site.fencer)
       keys.push(key)
       rounds.push(round)
+      if (!goesOn(at.cib, round))
+        return rec({ at: round.at, survey: this.plan(round.at.cib).survey, finish: rests, done: actionsOf(rounds) })
       at = round.at
     }
   }
