@@ -3,7 +3,7 @@
 import { alter, among, get, keepPairs, merge } from '../../src/core/ops.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
 import { type SortedMap, setOf } from '../../src/core/value.ts'
-import { type Job, isProbe } from '../cluster/outcomes.ts'
+import { type Job, isAdoptingProbe, isProbe } from '../cluster/outcomes.ts'
 
 /**
  * The agent and parameters with which a resource is active, and which calls must use them.
@@ -96,21 +96,30 @@ export function inheritedRecordAfter(
 ): RecordChange {
   return !affectsInheritance(job)
     ? 'Keep'
-    : isProbe(job) && foundActive(status, code) && !isRecorded || isSuccessfulReload(job.task, status, code)
+    : isProbe(job) && foundActive(status, code) && (!isRecorded || isAdoptingProbe(job) && !asRecorded) ||
+        isSuccessfulReload(job.task, status, code)
         ? 'Remember'
         : isProbe(job) && asRecorded && status === 0 && code === 7 || job.task === 'stop' && succeeded(status, code)
             ? 'Forget'
             : 'Keep'
 }
 
-/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:48) */
+/**
+ * Whether the result of a probe with the configured parameters is discarded, and the probe repeated with the recorded ones.
+ * (spec/cluster/agent-calls.mu:49)
+ */
+export function repeatsAsRecorded(job: Job, status: number, code: number): boolean {
+  return isAdoptingProbe(job) && !foundActive(status, code)
+}
+
+/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:52) */
 export function inheritedProbe(job: Job): Job {
   return alter(job, { task: 'monitor', expected: 7 })
 }
 
 /**
  * Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
- * demote and stop the resource. (spec/cluster/agent-calls.mu:52)
+ * demote and stop the resource. (spec/cluster/agent-calls.mu:56)
  */
 export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
   return job.task === 'stop' ||
@@ -120,7 +129,7 @@ export function usesRecordedCall(job: Job, class2: string, provider: string, typ
 
 /**
  * The parameters of such a job: the `recorded` ones, even if the CIB has changed. Of the `configured` ones, only those count that the
- * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:59)
+ * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:63)
  */
 export function recordedParameters(
   recorded: SortedMap<string, string>,

@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f858394582dba4c7915f7977732ef264afec246981333e6c3902d43971722c7e',
+  hash: 'bceb8520dab01624cab2450b0382201e6311da1f79af365ac45f6a6948e99fd8',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

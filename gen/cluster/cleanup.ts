@@ -22,6 +22,7 @@ import {
   type Instance,
   type Job,
   type Own,
+  adoptingProbeFor,
   jobFor,
   mayRun,
   nodeHistoryOf,
@@ -255,24 +256,47 @@ export function instanceOf(h: History): Instance {
 /**
  * The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
  * resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
- * (spec/cluster/cleanup.mu:109)
+ *
+ * An operator may have restarted an unmanaged resource by hand to apply new parameters. Its probe therefore tries those first, and the
+ * resource counts as running with them if they find it, as in Pacemaker. `RefreshedAfterRestartByHand` (cluster/models/settling) checks that.
+ * (spec/cluster/cleanup.mu:112)
  */
-export function ownProbesDue(own: Own, cib: Cib, pinned: SortedSet<string>): List<Job> {
+export function ownProbesDue(host: number, cib: Cib, pinned: SortedSet<string>): List<Job> {
+  const own = nodeHistoryOf(itemAt(cib.nodes, host, '113:27'))
   const configured = markedAndConfigured(own, cib)
-  return new List<Job>(
+  const due = new List<History>(
     own.histories.items.filter(
       h => h.cleanedUp &&
         mayRun(h.outcomes) &&
         (h.changedSinceStart !== null || !has(configured, instanceOf(h)) || has(pinned, h.name))
-    ).map(h => jobFor(h, 'monitor', defaultOperationTimeout)),
+    ),
+  )
+  const changed = setOf<string>(
+    due.items.filter(h2 => h2.changedSinceStart !== null && has(configured, instanceOf(h2))).map(h2 => h2.name),
+  )
+  const byHand = size(changed) === 0 ? emptySet<string>() : intersect(changed, unmanagedOn(host, cib))
+  return new List<Job>(
+    due.items.map(
+      h3 => has(byHand, h3.name)
+        ? adoptingProbeFor(h3, defaultOperationTimeout)
+        : jobFor(h3, 'monitor', defaultOperationTimeout)
+    ),
   )
 }
 
-/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:121) */
+/** spec/cluster/cleanup.mu:130 */
+export function unmanagedOn(host: number, cib: Cib): SortedSet<string> {
+  const work = unpackConfiguration(cib)
+  return setOf<string>(
+    work.resources.items.filter(r => !r.managed || itemAt(work.hosts, host, '132:66').maintenance).map(r => r.name),
+  )
+}
+
+/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:136) */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '123:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '138:29'))
     const hidden = markedAndConfigured(own, cib2)
     if (size(hidden) !== 0) {
       cib2 = alter(cib2, {
@@ -280,10 +304,10 @@ export function withoutCleanedUp(cib: Cib): Cib {
           cib2.nodes,
           n,
           withNodeHistory(
-            itemAt(cib2.nodes, n, '127:9'),
+            itemAt(cib2.nodes, n, '142:9'),
             alter(own, { histories: new List<History>(own.histories.items.filter(h => !has(hidden, instanceOf(h)))) }),
           ),
-          '126:7',
+          '141:7',
         ),
       })
     }

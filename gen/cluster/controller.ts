@@ -244,6 +244,7 @@ import { isRecheckDue } from '../cluster/recheck.ts'
 import { comparisonsDue } from '../cluster/reload.ts'
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
+import { changesPromotionScores, hostsWithChanges, restartsUnderWay } from '../cluster/restarts.ts'
 import { rosterOf } from '../cluster/roster.ts'
 import {
   type Deed,
@@ -401,6 +402,7 @@ const Directed$ = maker<Directed>('kind', 'node', 'directive')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
+const Passes$ = maker<Deed>('kind')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place', 'deferred')
 const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
@@ -491,6 +493,8 @@ export interface ControllerState {
   readonly stale: boolean
   /** Steps that are executed even after an abort: notifications, and the second half of a live migration. */
   readonly lasting: SortedSet<number>
+  /** Steps that complete a restart although attributes have aborted the transition (see `cluster/restarts`). */
+  readonly restarting: SortedSet<number>
   /** The source and target of each migration step. */
   readonly routes: SortedMap<number, Route>
   /** A migration may still arrive from an unclean node that this transition does not fence. */
@@ -557,6 +561,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     backlog: emptyMap<number, List<number>>(),
     stale: true,
     lasting: emptySet<number>(),
+    restarting: emptySet<number>(),
     routes: emptyMap<number, Route>(),
     exposed: false,
     partial: false,
@@ -599,6 +604,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     backlog: state.backlog,
     stale: state.stale,
     lasting: state.lasting,
+    restarting: state.restarting,
     routes: state.routes,
     exposed: state.exposed,
     partial: state.partial,
@@ -640,6 +646,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   }
   if (phase !== 'Acting' && !same(state.lasting, first.lasting)) {
     state.lasting = first.lasting
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.restarting, first.restarting)) {
+    state.restarting = first.restarting
     settled = true
   }
   if (phase !== 'Acting' && !same(state.routes, first.routes)) {
@@ -757,22 +767,22 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:182 */
+/** spec/cluster/controller.mu:184 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:183 */
+/** spec/cluster/controller.mu:185 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(170, probes)
+  state.inherited = x.wrote(173, probes)
 }
 
-/** spec/cluster/controller.mu:184 */
+/** spec/cluster/controller.mu:186 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(171, alter(state.replica, { cluster }))
+  state.replica = x.wrote(174, alter(state.replica, { cluster }))
 }
 
 /**
@@ -782,15 +792,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(172, emptySet<NodeId>())
+  state.members = x.wrote(175, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(173, installed)
-  state.members = x.wrote(174, all)
+  state.ring = x.wrote(176, installed)
+  state.members = x.wrote(177, all)
 }
 
 /**
@@ -801,11 +811,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    175,
+    178,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(176, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(179, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -818,9 +828,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(177, now !== state.quorate)) return x.refuse(177) // the value is unchanged
-  state.quorate = x.wrote(178, now)
-  if (x.asked(179, has(keysOf(state.reports), self))) {
+  if (!x.asked(180, now !== state.quorate)) return x.refuse(180) // the value is unchanged
+  state.quorate = x.wrote(181, now)
+  if (x.asked(182, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -830,27 +840,27 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    180,
+    183,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(180)
+  )) return x.refuse(183)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:189)
+ * (spec/cluster/controller.mu:191)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(181, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(182, put(state.reports, from2, report))
-        if (x.asked(183, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(184, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(185, put(state.reports, from2, report))
+        if (x.asked(186, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(184, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(187, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -858,31 +868,31 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(185, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(186, union(state.doubts, resources))
+      if (x.asked(188, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(189, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(187, has(keysOf(state.reports), from2))) {
+      if (x.asked(190, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          188,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '197:53'), { quorate: now })),
+          191,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '199:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(189, has(keysOf(state.reports), from2))) {
+      if (x.asked(192, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          190,
+          193,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '198:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '199:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '200:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '201:9').own, job, ending),
             }),
           ),
         )
@@ -891,18 +901,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(191, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(194, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          192,
+          195,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '204:9'), {
+            alter(valueAt(state.reports, from2, '206:9'), {
               absences: put(
-                valueAt(state.reports, from2, '204:9').absences,
+                valueAt(state.reports, from2, '206:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '204:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '206:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -910,23 +920,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(193, from2 === self)) {
-          state.fenced = x.wrote(194, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(196, from2 === self)) {
+          state.fenced = x.wrote(197, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(195, same(theirs3, state.ring))) {
+      if (x.asked(198, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(196, same(theirs4, state.ring))) {
-        if (x.asked(197, fencer === self)) {
+      if (x.asked(199, same(theirs4, state.ring))) {
+        if (x.asked(200, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -934,7 +944,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(198, has(keysOf(state.reports), from2))) {
+      if (x.asked(201, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -953,7 +963,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:218)
+ * (spec/cluster/controller.mu:220)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -965,14 +975,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(199, done2)) {
+      if (x.asked(202, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(200, done3)) {
+      if (x.asked(203, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -984,10 +994,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(201, has(keysOf(state.reports), from2))) {
+      if (x.asked(204, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          202,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '225:9'), { quorate: now })),
+          205,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '227:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -995,15 +1005,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(203, same(theirs, state.ring))) {
+      if (x.asked(206, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(204, same(theirs2, state.ring))) {
-        if (x.asked(205, fencer === self)) {
+      if (x.asked(207, same(theirs2, state.ring))) {
+        if (x.asked(208, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1011,18 +1021,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(206, has(keysOf(state.reports), from2))) {
+      if (x.asked(209, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(207, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(210, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        208,
+        211,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1030,8 +1040,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(209, false)
-      state.fresh = x.wrote(210, false)
+      state.waits = x.wrote(212, false)
+      state.fresh = x.wrote(213, false)
       break matched
     }
     {
@@ -1050,12 +1060,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    211,
+    214,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(211)
-  state.own = x.wrote(212, afterResult(x, state.own, job, ending))
+  )) return x.refuse(214)
+  state.own = x.wrote(215, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1065,51 +1075,51 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(213, done2 && action !== 'on')) {
-    state.fenced = x.wrote(214, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(216, done2 && action !== 'on')) {
+    state.fenced = x.wrote(217, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(215, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(218, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(216, has(state.rebooting, node) && has(state.members, node))) return x.refuse(216)
+  if (!x.asked(219, has(state.rebooting, node) && has(state.members, node))) return x.refuse(219)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(217, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(220, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(218, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(221, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:260)
+ * (spec/cluster/controller.mu:262)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(219, size(state.members) !== 0 && self === min(state.members, '261:36'))) return x.refuse(219)
+  if (!x.asked(222, size(state.members) !== 0 && self === min(state.members, '263:36'))) return x.refuse(222)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:264 */
+/** spec/cluster/controller.mu:266 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:15 */
+/** spec/cluster/controller/requests.mu:16 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1124,25 +1134,25 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(220, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(223, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:21:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:22:9'),
         )
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(221, !has(online(x), node2))) {
+      if (x.asked(224, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(222, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(225, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1162,60 +1172,67 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(223, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(226, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:75 */
+/** spec/cluster/controller/requests.mu:76 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(224, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(227, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    225,
+    228,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(226, state.phase === 'Acting')) {
-    afterEvent(x)
-  }
-}
-
-/** spec/cluster/controller/requests.mu:81 */
-function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
-  const { state } = x
-  if (!x.asked(227, !same(written, state.attributes))) return x.refuse(227) // nothing has changed
-  state.attributes = x.wrote(228, written)
-  abortTransition(x, 'the transient attributes have changed')
   if (x.asked(229, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:88 */
+/** spec/cluster/controller/requests.mu:82 */
+function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
+  const { state } = x
+  if (!x.asked(230, !same(written, state.attributes))) return x.refuse(230) // nothing has changed
+  const before2 = state.attributes
+  state.attributes = x.wrote(231, written)
+  // the first transition on this ring will use them
+  if (!x.asked(232, state.phase === 'Acting')) return x.refuse(232)
+  const completing = changesPromotionScores(before2, written)
+    ? emptySet<number>()
+    : state.stale
+        ? state.restarting
+        : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
+  abortTransition(x, 'the transient attributes have changed')
+  state.restarting = x.wrote(233, completing)
+  afterEvent(x)
+}
+
+/** spec/cluster/controller/requests.mu:96 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   const before2 = state.replica.cluster.cib
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(230, state.phase === 'Acting')) return x.refuse(230)
+  if (!x.asked(234, state.phase === 'Acting')) return x.refuse(234)
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:95:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:103:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        231,
+        235,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:96:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:104:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:96:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:104:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -1242,7 +1259,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    232,
+    236,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1263,9 +1280,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(233, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(237, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(234, true)
+  state.held = x.wrote(238, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1276,10 +1293,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(235, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(235)
+  if (!x.asked(239, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(239)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    236,
+    240,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1295,7 +1312,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      237,
+      241,
       hostOf(
         valueAt(
           state.steps,
@@ -1308,7 +1325,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(238, true)
+  state.held = x.wrote(242, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1319,11 +1336,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    239,
+    243,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    240,
+    244,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1347,19 +1364,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(241, state.held || !same(without2, state.unheard))) return x.refuse(241)
-  if (x.asked(242, !same(without2, state.unheard))) {
+  if (!x.asked(245, state.held || !same(without2, state.unheard))) return x.refuse(245)
+  if (x.asked(246, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(243, false)
-  state.unheard = x.wrote(244, without2)
+  state.held = x.wrote(247, false)
+  state.unheard = x.wrote(248, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(245, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(245) // the request is not a shutdown
+  if (!x.asked(249, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(249) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1372,7 +1389,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(246, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(250, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1385,7 +1402,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(247, id === shutdownBarrierId)) return x.refuse(247) // the answer is for the runtime
+  if (!x.asked(251, id === shutdownBarrierId)) return x.refuse(251) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1597,7 +1614,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:251) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:253) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1608,8 +1625,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '252:56'), now),
-            '252:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '254:56'), now),
+            '254:5',
           ),
         }),
       }),
@@ -1797,7 +1814,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:37)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:38)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -1810,13 +1827,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:42:30'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:43:30'),
     action,
   ), { delay: 0, barred: unusable })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:46 */
+/** spec/cluster/controller/requests.mu:47 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -1836,7 +1853,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:59)
+ * (spec/cluster/controller/requests.mu:60)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -1847,7 +1864,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:69)
+ * (spec/cluster/controller/requests.mu:70)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -1863,7 +1880,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:106)
+ * (spec/cluster/controller/requests.mu:114)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -1876,7 +1893,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:115)
+ * (spec/cluster/controller/requests.mu:123)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1893,18 +1910,18 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(64, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:127:36'),
-        'spec/cluster/controller/requests.mu:127:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
+        'spec/cluster/controller/requests.mu:135:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:129:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:128:9',
+          'spec/cluster/controller/requests.mu:136:9',
         ),
       })
     } else if (x.asked(65, has(keysOf(state.reports), n))) {
@@ -1913,10 +1930,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:133:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:133:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
           ),
-          'spec/cluster/controller/requests.mu:133:9',
+          'spec/cluster/controller/requests.mu:141:9',
         ),
       })
     }
@@ -1929,7 +1946,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:138:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:46')] as const
           ),
         ),
       ),
@@ -2008,28 +2025,29 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
   state.stale = x.wrote(77, true)
+  state.restarting = x.wrote(78, emptySet<number>())
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:35)
+ * (spec/cluster/controller/transition.mu:38)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    78,
+    79,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:36:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:39:28'),
       }),
     }),
   )
   advance(x)
-  if (x.asked(79, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(80, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(80, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(81, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2044,33 +2062,33 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:52)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:55)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(81, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(82, state.stale)) {
+  if (!x.asked(82, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(83, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(83, !state.held)) return // satellites have yet to report
-  if (x.asked(84, state.stale && !underWay(x))) {
+  if (!x.asked(84, !state.held)) return // satellites have yet to report
+  if (x.asked(85, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(85, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
+  if (x.asked(86, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
     computeTransition(x)
   }
-  if (x.asked(86, state.stale)) {
-    state.due = x.wrote(87, emptySet<number>())
-    state.backlog = x.wrote(88, emptyMap<number, List<number>>())
+  if (x.asked(87, state.stale)) {
+    state.due = x.wrote(88, emptySet<number>())
+    state.backlog = x.wrote(89, emptyMap<number, List<number>>())
   }
-  if (!x.asked(89, !state.stale)) return // actions are in flight
+  if (!x.asked(90, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn = 0; x.asked(90, size(next) !== 0); turn++) {
-    round(turn, 100000, 'spec/cluster/controller/transition.mu:67:5')
+  for (let turn = 0; x.asked(91, size(next) !== 0); turn++) {
+    round(turn, 100000, 'spec/cluster/controller/transition.mu:70:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2083,7 +2101,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:72:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:75:39')),
         ] as const
       ),
     ),
@@ -2092,7 +2110,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:85)
+ * (spec/cluster/controller/transition.mu:88)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2101,13 +2119,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(91, emptySet<number>())
+  state.due = x.wrote(92, emptySet<number>())
   if (x.asked(
-    92,
+    93,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:88:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:91:71').begun
       ),
   )) {
     return next
@@ -2115,14 +2133,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:97) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:100) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:98:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:101:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(93, isFull(x, h))) {
-        state.backlog = x.wrote(94, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(94, isFull(x, h))) {
+        state.backlog = x.wrote(95, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2133,54 +2151,54 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:105) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:108) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:106:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:107:54'))
-  for (let turn = 0; x.asked(95, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:107:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:109:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:110:54'))
+  for (let turn = 0; x.asked(96, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:110:5')
     if (x.asked(
-      96,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:10')) &&
+      97,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:112:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:41'),
-          'spec/cluster/controller/transition.mu:109:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:112:41'),
+          'spec/cluster/controller/transition.mu:112:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:109:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:112:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    97,
+    98,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:116) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:119) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(98, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(99, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      99,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:119:39')),
+      100,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:122:39')),
     )
-    state.steps = x.wrote(100, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(101, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:132)
+ * (spec/cluster/controller/transition.mu:135)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(101, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:133:5')
+  for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:136:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2189,7 +2207,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:140)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:143)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2200,12 +2218,10 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:145:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:148:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
-    for (const job of (size(comparisons) !== 0
-      ? comparisons
-      : ownProbesDue(hostHistory(x, h3), cib, underDeadman(cib))).items) {
+    for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
       beginOperation(x, h3, job, null)
     }
   }
@@ -2213,12 +2229,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:153)
+ * (spec/cluster/controller/transition.mu:156)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(102, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(103, requests)
+  if (!x.asked(103, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(104, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2226,7 +2242,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:177)
+ * (spec/cluster/controller/transition.mu:180)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2234,141 +2250,148 @@ function computeTransition(x: ControllerWork): void {
   const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
-  state.stale = x.wrote(104, false)
   const assumed = assumingPromoted(cib)
   const transition = scheduleWithoutDeadlock(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-  state.steps = x.wrote(105, urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work))
-  if (x.asked(106, state.waits)) {
-    state.steps = x.wrote(107, withoutStartupFencing(state.steps, cib))
+  const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work)
+  // nothing is urgent, so the aborted transition keeps its notifications
+  if (!x.asked(
+    105,
+    !urgent || state.waits || pairs(next).some(([id, s]) => id >= 0 && !same(s.deed, Passes$({ kind: 'Passes' }))),
+  )) return
+  state.stale = x.wrote(106, false)
+  state.restarting = x.wrote(107, emptySet<number>())
+  state.steps = x.wrote(108, next)
+  if (x.asked(109, state.waits)) {
+    state.steps = x.wrote(110, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(108, size(away) !== 0)) {
-    state.steps = x.wrote(109, independentOf(state.steps, transition.work, away))
+  if (x.asked(111, size(away) !== 0)) {
+    state.steps = x.wrote(112, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(110, !urgent)) {
-    state.steps = x.wrote(111, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(113, !urgent)) {
+    state.steps = x.wrote(114, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(112, urgent || size(state.steps) < count)
+  state.partial = x.wrote(115, urgent || size(state.steps) < count)
   const deferred = without(
-    setOf<number>(all.values.map(s => s.action)),
-    setOf<number>(pairs(state.steps).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
+    setOf<number>(all.values.map(s2 => s2.action)),
+    setOf<number>(pairs(state.steps).filter(([id2, s3]) => id2 >= 0).map(([id2, s3]) => s3.action)),
   )
-  if (x.asked(113, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(114, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(116, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(117, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(115, !state.partial)) {
-    state.steps = x.wrote(116, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(118, !state.partial)) {
+    state.steps = x.wrote(119, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(117, !urgent)) {
-    state.steps = x.wrote(118, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(120, !urgent)) {
+    state.steps = x.wrote(121, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(119, !urgent)) {
-    state.steps = x.wrote(120, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(122, !urgent)) {
+    state.steps = x.wrote(123, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(121, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(122, indexOf(state.steps))
-  state.due = x.wrote(123, keysOf(state.steps))
-  state.backlog = x.wrote(124, emptyMap<number, List<number>>())
-  state.routes = x.wrote(125, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(126, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(124, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(125, indexOf(state.steps))
+  state.due = x.wrote(126, keysOf(state.steps))
+  state.backlog = x.wrote(127, emptyMap<number, List<number>>())
+  state.routes = x.wrote(128, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(129, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    127,
+    130,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(128, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(129, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:206:10') && !done2)) {
+    state.vacant = x.wrote(131, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(132, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:213:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(130, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(131, true)
+  if (x.asked(133, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(134, true)
   }
-  if (x.asked(132, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(133, true)
+  if (x.asked(135, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(136, true)
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(134, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(135, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(137, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(138, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(136, barredOn(transition.work, h))
+    state.barred = x.wrote(139, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:246)
+ * (spec/cluster/controller/transition.mu:253)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:248:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:255:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(137, has(state.remotes, h))) {
+  if (x.asked(140, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(138, route !== null)) {
-    state.doubted = x.wrote(139, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(141, route !== null)) {
+    state.doubted = x.wrote(142, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(140, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(143, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        141,
+        144,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:257:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:264:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(142, h === place(x))) return // another node runs it
-  state.own = x.wrote(143, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(144, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(145, h === place(x))) return // another node runs it
+  state.own = x.wrote(146, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(147, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:268)
+ * (spec/cluster/controller/transition.mu:275)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:269:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:276:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:271:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:278:59'))
         : false,
   )
-  if (x.asked(145, hostOf(step) === null || unreachable)) {
+  if (x.asked(148, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(146, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(149, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      147,
+      150,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:278:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:285:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(148, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(151, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2381,20 +2404,20 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(149, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(150, withoutMonitor(state.own, job2))
+      if (!x.asked(152, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(153, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(151, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(152, true)
+      if (x.asked(154, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(155, true)
       }
       setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
       commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(153, h3 === place(x))) {
-        state.own = x.wrote(154, withFailuresCleared(state.own, name2))
+      if (x.asked(156, h3 === place(x))) {
+        state.own = x.wrote(157, withFailuresCleared(state.own, name2))
       }
       break matched
     }
@@ -2402,17 +2425,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(155, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(156, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(157, true)
+      if (!x.asked(158, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(159, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(160, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(158, state.exposed)) {
-        if (x.asked(159, h5 === place(x))) {
+      if (x.asked(161, state.exposed)) {
+        if (x.asked(162, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2422,23 +2445,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        160,
+        163,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:312:52')),
-                'spec/cluster/controller/transition.mu:312:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:319:52')),
+                'spec/cluster/controller/transition.mu:319:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(161, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(162, true)
+      if (!x.asked(164, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(165, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2450,36 +2473,36 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:323 */
+/** spec/cluster/controller/transition.mu:330 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(163, host === place(x))) {
-    state.own = x.wrote(164, withoutHistory(state.own, name2))
+  if (x.asked(166, host === place(x))) {
+    state.own = x.wrote(167, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:331)
+ * (spec/cluster/controller/transition.mu:338)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(165, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(166, true)
+  if (x.asked(168, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(169, true)
   }
   // no monitor is pending
-  if (!x.asked(167, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(170, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(168, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(171, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(169, true)
+          state.partial = x.wrote(172, true)
           break matched
         }
       }
@@ -2490,19 +2513,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:163) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:165) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:165) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:167) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:167)
+ * (spec/cluster/controller.mu:169)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -2514,17 +2537,17 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:176) */
+/** The cluster properties. (spec/cluster/controller.mu:178) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:178) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:180) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:180 */
+/** spec/cluster/controller.mu:182 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -2543,9 +2566,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:249) */
+/** A host's history in the replica. (spec/cluster/controller.mu:251) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '249:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '251:58'))
 }
 
 /**
@@ -2587,7 +2610,7 @@ function patience(x: ControllerReading): number {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:48)
+ * (spec/cluster/controller/transition.mu:51)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -2595,7 +2618,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:76)
+ * (spec/cluster/controller/transition.mu:79)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -2606,18 +2629,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:94 */
+/** spec/cluster/controller/transition.mu:97 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:124 */
+/** spec/cluster/controller/transition.mu:127 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
-    state.lasting,
+    union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:128:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:128:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -2625,7 +2648,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:160)
+ * (spec/cluster/controller/transition.mu:163)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -2635,14 +2658,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:167:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:170:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:168:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:171:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:166:7',
+        'spec/cluster/controller/transition.mu:169:7',
       ),
     })
   }
@@ -2651,7 +2674,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:225)
+ * (spec/cluster/controller/transition.mu:232)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2661,16 +2684,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:229 */
+/** spec/cluster/controller/transition.mu:236 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:231:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:238:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:234:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:241:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2678,7 +2701,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:240)
+ * (spec/cluster/controller/transition.mu:247)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2733,7 +2756,7 @@ const sites: readonly Site[] = [
   /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
   /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
   /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 27 */ { kind: 'assign', file, line: 252, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 27 */ { kind: 'assign', file, line: 254, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 20, column: 18, text: 'from in keys(reports)' },
   /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 21, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
@@ -2761,21 +2784,21 @@ const sites: readonly Site[] = [
   /* 52 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 49, column: 8, text: 'self in nodes' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 49, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 70, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 107, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 108, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 117, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts)' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 139, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 142, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 50, column: 8, text: 'self in nodes' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 50, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 53, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 71, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 72, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 124, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts)' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 146, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 147, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
   /* 70 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -2783,177 +2806,181 @@ const sites: readonly Site[] = [
   /* 74 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
   /* 75 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 43, text: 'aborted := true', field: 'stale' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 39, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'remotes != {} and idle()' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 53, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 54, column: 8, text: 'aborted' },
-  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 55, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'aborted and not underWay()' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 61, column: 7, text: 'due := {}', field: 'due' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 62, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 90 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'next != []' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 5, text: 'due := {}', field: 'due' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 93 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 99, column: 21, text: 'isFull(h)' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 99, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 95 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 107, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 112, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 101 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'unblockedLasting() != {}' },
-  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 154, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 5, text: 'steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'awaitingNodes' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 188, column: 8, text: 'away != {}' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 188, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 190, column: 8, text: 'not urgent' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'doubted != {}' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 194, column: 8, text: 'not partial' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 195, column: 8, text: 'not urgent' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 196, column: 8, text: 'not urgent' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 10, text: 'vacant[ticket] and not done' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 44, text: 'partial := true', field: 'partial' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 43, text: 'partial := true', field: 'partial' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 12, text: 'remotes != {}' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 8, text: 'h in remotes' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'route != None' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 286, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 287, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 74, text: 'partial := true', field: 'partial' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 12, text: 'Some(h) == place()' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 300, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 69, text: 'partial := true', field: 'partial' },
-  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 307, column: 29, text: 'exposed' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 307, column: 43, text: 'Some(h) == place()' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 314, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 9, text: 'released := true', field: 'released' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 326, column: 8, text: 'Some(host) == place()' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 334, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 334, column: 42, text: 'partial := true', field: 'partial' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 168 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 337, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 339, column: 9, text: 'partial := true', field: 'partial' },
-  /* 170 */ { kind: 'assign', file, line: 183, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 171 */ { kind: 'assign', file, line: 184, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 181 */ { kind: 'where', file, line: 191, column: 41, text: 'theirs == ring and from in members' },
-  /* 182 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 183 */ { kind: 'if', file, line: 193, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 184 */ { kind: 'if', file, line: 194, column: 12, text: 'members subset keys(reports)' },
-  /* 185 */ { kind: 'where', file, line: 196, column: 40, text: 'theirs == ring' },
-  /* 186 */ { kind: 'assign', file, line: 196, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 187 */ { kind: 'where', file, line: 197, column: 28, text: 'from in keys(reports)' },
-  /* 188 */ { kind: 'assign', file, line: 197, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 189 */ { kind: 'where', file, line: 198, column: 42, text: 'from in keys(reports)' },
-  /* 190 */ { kind: 'assign', file, line: 198, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 191 */ { kind: 'where', file, line: 203, column: 35, text: 'done and from in keys(reports)' },
-  /* 192 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 193 */ { kind: 'if', file, line: 205, column: 12, text: 'from == self' },
-  /* 194 */ { kind: 'assign', file, line: 205, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 195 */ { kind: 'where', file, line: 207, column: 42, text: 'theirs == ring' },
-  /* 196 */ { kind: 'where', file, line: 208, column: 42, text: 'theirs == ring' },
-  /* 197 */ { kind: 'if', file, line: 208, column: 63, text: 'fencer == self' },
-  /* 198 */ { kind: 'where', file, line: 211, column: 30, text: 'from in keys(reports)' },
-  /* 199 */ { kind: 'where', file, line: 221, column: 35, text: 'done' },
-  /* 200 */ { kind: 'where', file, line: 222, column: 34, text: 'done' },
-  /* 201 */ { kind: 'where', file, line: 224, column: 28, text: 'from in keys(reports)' },
-  /* 202 */ { kind: 'assign', file, line: 225, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 203 */ { kind: 'where', file, line: 228, column: 42, text: 'theirs == ring' },
-  /* 204 */ { kind: 'where', file, line: 229, column: 42, text: 'theirs == ring' },
-  /* 205 */ { kind: 'if', file, line: 229, column: 63, text: 'fencer == self' },
-  /* 206 */ { kind: 'where', file, line: 232, column: 30, text: 'from in keys(reports)' },
-  /* 207 */ { kind: 'if', file, line: 234, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 208 */ { kind: 'assign', file, line: 237, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 209 */ { kind: 'assign', file, line: 240, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 210 */ { kind: 'assign', file, line: 241, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 219 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 220 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 19, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 221 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 33, text: 'node not in online()' },
-  /* 222 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 30, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 76, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 77, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'phase == Acting' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 33, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 42, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 46, column: 8, text: 'remotes != {} and idle()' },
+  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 56, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 58, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'aborted and not underWay()' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 63, column: 8, text: 'aborted' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 7, text: 'due := {}', field: 'due' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 67, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 91 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 70, column: 11, text: 'next != []' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 5, text: 'due := {}', field: 'due' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 91, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 94 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 102, column: 21, text: 'isFull(h)' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 102, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 110, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 115, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 102 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 136, column: 11, text: 'unblockedLasting() != {}' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 157, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 158, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 189, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'steps := next', field: 'steps' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 194, column: 8, text: 'awaitingNodes' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 195, column: 8, text: 'away != {}' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 197, column: 8, text: 'not urgent' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'doubted != {}' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'not partial' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 202, column: 8, text: 'not urgent' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 10, text: 'vacant[ticket] and not done' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 215, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 44, text: 'partial := true', field: 'partial' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 216, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 43, text: 'partial := true', field: 'partial' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 12, text: 'remotes != {}' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 8, text: 'h in remotes' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 8, text: 'route != None' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 267, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 283, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 285, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 74, text: 'partial := true', field: 'partial' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 302, column: 12, text: 'Some(h) == place()' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 302, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 69, text: 'partial := true', field: 'partial' },
+  /* 161 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 314, column: 29, text: 'exposed' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 43, text: 'Some(h) == place()' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'released := true', field: 'released' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 333, column: 8, text: 'Some(host) == place()' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 333, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 341, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 42, text: 'partial := true', field: 'partial' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 342, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 171 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 344, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 346, column: 9, text: 'partial := true', field: 'partial' },
+  /* 173 */ { kind: 'assign', file, line: 185, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 174 */ { kind: 'assign', file, line: 186, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 184 */ { kind: 'where', file, line: 193, column: 41, text: 'theirs == ring and from in members' },
+  /* 185 */ { kind: 'assign', file, line: 194, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 186 */ { kind: 'if', file, line: 195, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 187 */ { kind: 'if', file, line: 196, column: 12, text: 'members subset keys(reports)' },
+  /* 188 */ { kind: 'where', file, line: 198, column: 40, text: 'theirs == ring' },
+  /* 189 */ { kind: 'assign', file, line: 198, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 190 */ { kind: 'where', file, line: 199, column: 28, text: 'from in keys(reports)' },
+  /* 191 */ { kind: 'assign', file, line: 199, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 192 */ { kind: 'where', file, line: 200, column: 42, text: 'from in keys(reports)' },
+  /* 193 */ { kind: 'assign', file, line: 200, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 194 */ { kind: 'where', file, line: 205, column: 35, text: 'done and from in keys(reports)' },
+  /* 195 */ { kind: 'assign', file, line: 206, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 196 */ { kind: 'if', file, line: 207, column: 12, text: 'from == self' },
+  /* 197 */ { kind: 'assign', file, line: 207, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 198 */ { kind: 'where', file, line: 209, column: 42, text: 'theirs == ring' },
+  /* 199 */ { kind: 'where', file, line: 210, column: 42, text: 'theirs == ring' },
+  /* 200 */ { kind: 'if', file, line: 210, column: 63, text: 'fencer == self' },
+  /* 201 */ { kind: 'where', file, line: 213, column: 30, text: 'from in keys(reports)' },
+  /* 202 */ { kind: 'where', file, line: 223, column: 35, text: 'done' },
+  /* 203 */ { kind: 'where', file, line: 224, column: 34, text: 'done' },
+  /* 204 */ { kind: 'where', file, line: 226, column: 28, text: 'from in keys(reports)' },
+  /* 205 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 206 */ { kind: 'where', file, line: 230, column: 42, text: 'theirs == ring' },
+  /* 207 */ { kind: 'where', file, line: 231, column: 42, text: 'theirs == ring' },
+  /* 208 */ { kind: 'if', file, line: 231, column: 63, text: 'fencer == self' },
+  /* 209 */ { kind: 'where', file, line: 234, column: 30, text: 'from in keys(reports)' },
+  /* 210 */ { kind: 'if', file, line: 236, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 211 */ { kind: 'assign', file, line: 239, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 212 */ { kind: 'assign', file, line: 242, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 213 */ { kind: 'assign', file, line: 243, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 222 */ { kind: 'when', file, line: 263, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 224 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
+  /* 225 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 78, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'phase == Acting' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 99, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2994,6 +3021,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'lasting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
+    { name: 'restarting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
     {
       name: 'routes',
       shape: { kind: 'map', key: { kind: 'int' }, of: RouteShape },
@@ -3091,7 +3119,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '45dd288e7881b158be98bdef0a5c8c36250655f950b59e92d848748f5b58f44f',
+  hash: '69a77e47685e30e92fd23ce98ea554c105db1b72feecfdf2a28f0b3eac849ee6',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

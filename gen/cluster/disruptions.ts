@@ -812,7 +812,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '89e091fbe5afa815bf4603f409cf5d81c9bc53e712869b15258b401a7bc6c2a6',
+  hash: '0899b0d07ae687953d5c7e02d032ab80682d6894f7da62d7b04696eba70e59d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

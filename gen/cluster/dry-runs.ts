@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '24a03f71b8c0091822468e02ac337326296ee1ce3e8d0cb75d08ee54dd3c329d',
+  hash: 'de65d2059d33c2705511b7c30177f7438d71a71ccd9dfaac926244891528b53e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f317482692e4b2b7a63d2b2904d7348dc5b24f985d38fc688ad8d673bd40eb60',
+  hash: 'cbca8a2f26e199af956da9f9ea2679cb4327690d58b0bba1ca3a35a776e6953f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '5a9e694e57c2ef6ba67935282a0f4c061f942f1caf2518b3f3a122bca526e9a0',
+  hash: 'e5a72829359bc40c15abd87ecd3501d31b5ecb2e258a2aec203e35196e82d7e7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '8d40ab5143f19c2b4f52ff038841e6e01a4372de5aa91f21a40531444ee9ab4e',
+  hash: 'cc853e6d111d786fe64cfcb73c6103b79875d642bd232f601b118f4da7491db1',
   config: settings.fields,
   phases: [],
   state: rules.state,

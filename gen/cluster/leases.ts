@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'ae9e6345837cc7f5ad90456d925f5ddf3b08d450d68c71388e9d4c443a8c2f02',
+  hash: '63d57c803553ed137d4e6ee4f0195aa18c9ecab6c096dd3c27bcd4db64b215c3',
   config: settings.fields,
   phases: [],
   state: rules.state,

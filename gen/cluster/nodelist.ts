@@ -555,7 +555,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: 'bf589aedcd9fb080fa5ddccfa1605ec3986820e42a768e3c801536a337356de7',
+  hash: '0a59012a8e4ab5e208b85d4c51722d4fbdc4182463f9843e5f83a5e3ef259344',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -263,14 +263,27 @@ export function awaitsComparison(o: Outcome): boolean {
   return o.latest && o.parameters === 'Unrecorded'
 }
 
-/** spec/cluster/outcomes.mu:90 */
+/**
+ * A probe that tries the configured parameters, and those of the start only if the former do not find the resource. Its expected exit
+ * code marks it. (spec/cluster/outcomes.mu:92)
+ */
+export function adoptingProbeFor(h: History, timeout: number): Job {
+  return alter(jobFor(h, 'monitor', timeout), { expected: 0 })
+}
+
+/** spec/cluster/outcomes.mu:93 */
+export function isAdoptingProbe(job: Job): boolean {
+  return isProbe(job) && job.expected === 0
+}
+
+/** spec/cluster/outcomes.mu:95 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
     interval: job.interval,
     status,
     code,
-    expected: job.expected,
+    expected: isProbe(job) ? 7 : job.expected,
     call: 0,
     changed: at2,
     latest,
@@ -282,57 +295,57 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 
 /**
  * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
- * (spec/cluster/outcomes.mu:106)
+ * (spec/cluster/outcomes.mu:111)
  */
 export function isAction(task: string): boolean {
   return !among<string>(task, 'notify', 'reload-agent', 'compare', 'asyncmon', 'expect')
 }
 
-/** spec/cluster/outcomes.mu:107 */
+/** spec/cluster/outcomes.mu:112 */
 export function isActionEntry(o: Outcome): boolean {
   return o.interval === 0 && !o.latest && isAction(o.task)
 }
 
-/** spec/cluster/outcomes.mu:108 */
+/** spec/cluster/outcomes.mu:113 */
 export function isMonitorEntry(o: Outcome): boolean {
   return o.interval > 0 && !o.latest
 }
 
-/** spec/cluster/outcomes.mu:110 */
+/** spec/cluster/outcomes.mu:115 */
 export function lastAction(entries: List<Outcome>): Outcome | null {
   return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== -1)))
 }
 
 /**
  * Whether an entry is the pending one of this operation, or the latest result of this monitor.
- * (spec/cluster/outcomes.mu:114)
+ * (spec/cluster/outcomes.mu:119)
  */
 export function tracks(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval && (o.status === -1 || isMonitorEntry(o))
 }
 
-/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:118) */
+/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:123) */
 export function showsFailure(o: Outcome): boolean {
   return !among<number>(o.status, -2, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
 }
 
-/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:122) */
+/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:127) */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
 /**
  * The index after the last history whose name is at most `name`, by binary search.
- * (spec/cluster/outcomes.mu:125)
+ * (spec/cluster/outcomes.mu:130)
  */
 export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '128:3')
-    const middle = div(int(low + high, '129:19'), 2, '129:18')
-    if (compare(itemAt(histories, middle, '130:8').name, name2) <= 0) {
-      low = int(middle + 1, '130:48')
+    round(turn, 64, '133:3')
+    const middle = div(int(low + high, '134:19'), 2, '134:18')
+    if (compare(itemAt(histories, middle, '135:8').name, name2) <= 0) {
+      low = int(middle + 1, '135:48')
     } else {
       high = middle
     }
@@ -342,22 +355,22 @@ export function upperBoundOf(histories: List<History>, name2: string): number {
 
 /**
  * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
- * (spec/cluster/outcomes.mu:136)
+ * (spec/cluster/outcomes.mu:141)
  */
 export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
-  let at2: number = int(behind - 1, '137:12')
+  let at2: number = int(behind - 1, '142:12')
   const limit = behind
-  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '138:21').name === job.name; turn++) {
-    round(turn, limit, '138:3')
-    if (itemAt(histories, at2, '139:8').number === job.number) {
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '143:21').name === job.name; turn++) {
+    round(turn, limit, '143:3')
+    if (itemAt(histories, at2, '144:8').number === job.number) {
       return at2
     }
-    at2 = int(at2 - 1, '140:11')
+    at2 = int(at2 - 1, '145:11')
   }
   return -1
 }
 
-/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:146) */
+/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:151) */
 export function historyOf(own: Own, job: Job): History {
   const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0
@@ -371,17 +384,17 @@ export function historyOf(own: Own, job: Job): History {
         changedSinceStart: null,
         cleanedUp: false,
       })
-    : itemAt(own.histories, at2, '158:10')
+    : itemAt(own.histories, at2, '163:10')
 }
 
-/** spec/cluster/outcomes.mu:160 */
+/** spec/cluster/outcomes.mu:165 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   return historyOf(own, job).outcomes
 }
 
 /**
  * Replaces the job's history. Among the instances of a resource, the most recently written comes last.
- * (spec/cluster/outcomes.mu:163)
+ * (spec/cluster/outcomes.mu:168)
  */
 export function withHistory(own: Own, job: Job, now: History): Own {
   let histories: List<History> = own.histories
@@ -390,39 +403,39 @@ export function withHistory(own: Own, job: Job, now: History): Own {
   if (at2 < 0) {
     return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
   }
-  for (const i of range(int(at2 + 1, '170:13'), int(behind - 1, '170:23'), '170:12').items) {
-    const key = int(i - 1, '170:47')
-    histories = replaceAt(histories, key, itemAt(histories, i, '170:57'), '170:37')
+  for (const i of range(int(at2 + 1, '175:13'), int(behind - 1, '175:23'), '175:12').items) {
+    const key = int(i - 1, '175:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '175:57'), '175:37')
   }
-  const key2 = int(behind - 1, '171:13')
-  histories = replaceAt(histories, key2, now, '171:3')
+  const key2 = int(behind - 1, '176:13')
+  histories = replaceAt(histories, key2, now, '176:3')
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:174 */
+/** spec/cluster/outcomes.mu:179 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
 }
 
-/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:178) */
+/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:183) */
 export function asDefinedBy(history: History, job: Job): History {
   return alter(history, { class: job.class, provider: job.provider, type: job.type, changedSinceStart: null })
 }
 
 /**
  * Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
- * (spec/cluster/outcomes.mu:184)
+ * (spec/cluster/outcomes.mu:189)
  */
 export function cancelsMonitors(job: Job): boolean {
   return job.interval === 0 && isAction(job.task)
 }
 
-/** Whether an operation appears in the history at all. (spec/cluster/outcomes.mu:187) */
+/** Whether an operation appears in the history at all. (spec/cluster/outcomes.mu:192) */
 export function isRecorded(job: Job): boolean {
   return !among<string>(job.task, 'notify', 'expect')
 }
 
-/** Records an operation as pending. (spec/cluster/outcomes.mu:190) */
+/** Records an operation as pending. (spec/cluster/outcomes.mu:195) */
 export function withPendingOperation(own: Own, job: Job): Own {
   if (!isRecorded(job)) {
     return own
@@ -441,7 +454,7 @@ export function withPendingOperation(own: Own, job: Job): Own {
 
 /**
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
- * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:207)
+ * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:212)
  */
 export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
   return outcomesOf(own, job).items.some(
@@ -453,7 +466,7 @@ export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
 /**
  * Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
  * or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
- * (spec/cluster/outcomes.mu:214)
+ * (spec/cluster/outcomes.mu:219)
  */
 export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
   const all = outcomesOf(own, job)
@@ -464,11 +477,11 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
         List.of<number>(0),
         new List<number>(
           indices(all).items.filter(
-            i => isActionEntry(itemAt(all, i, '216:80')) && itemAt(all, i, '216:92').status !== -1
+            i => isActionEntry(itemAt(all, i, '221:80')) && itemAt(all, i, '221:92').status !== -1
           ),
         ),
       ),
-      '216:25',
+      '221:25',
     ),
   )
   return failed(job, ending) && !since.items.some(o => isOfMonitor(o, job) && showsFailure(o))
@@ -476,7 +489,7 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:222)
+ * does. (spec/cluster/outcomes.mu:227)
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   let history: History = historyOf(own, job)
@@ -535,7 +548,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
 
 /**
  * Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
- * (spec/cluster/outcomes.mu:262)
+ * (spec/cluster/outcomes.mu:267)
  */
 export function recordAction(history: History, job: Job, result: Outcome): History {
   let history2: History = history
@@ -550,13 +563,16 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
   if (!mayRun(history2.outcomes)) {
     history2 = asDefinedBy(history2, job)
   }
+  if (isAdoptingProbe(job) && history2.changedSinceStart !== null) {
+    history2 = alter(history2, { changedSinceStart: 'Unrecorded' })
+  }
   return history2
 }
 
 /**
  * Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
  * recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
- * (spec/cluster/outcomes.mu:278)
+ * (spec/cluster/outcomes.mu:287)
  */
 export function hasRecovered(entries: List<Outcome>): boolean {
   const o = last(new List<Outcome>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== -1)))
@@ -567,7 +583,7 @@ export function hasRecovered(entries: List<Outcome>): boolean {
 /**
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:287)
+ * (spec/cluster/outcomes.mu:296)
  */
 export function completing(begun: Outcome | null, result: Outcome): Outcome {
   if (begun === null) return result
@@ -581,7 +597,7 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
 
 /**
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
- * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:300)
+ * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:309)
  */
 export function provesNothing(history: History, result: Outcome): boolean {
   return history.changedSinceStart !== null &&
@@ -590,7 +606,7 @@ export function provesNothing(history: History, result: Outcome): boolean {
 
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
- * (spec/cluster/outcomes.mu:305)
+ * (spec/cluster/outcomes.mu:314)
  */
 export function withParametersSettled(history: History, result: Outcome): History {
   let history2: History = history
@@ -598,7 +614,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
     return history2
   }
   const change: Change = (result.task === 'compare' && includes(indices(comparisons), result.code)
-    ? itemAt(comparisons, result.code, '308:78')
+    ? itemAt(comparisons, result.code, '317:78')
     : showsFailure(result) ? 'Restarting' : 'Same') as Change
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
@@ -606,7 +622,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
 
 /**
  * Applies the comparison of the last failure, unless the definition has changed again meanwhile.
- * (spec/cluster/outcomes.mu:315)
+ * (spec/cluster/outcomes.mu:324)
  */
 export function withFailureCompared(history: History, result: Outcome): History {
   if (result.parameters !== 'Same') {
@@ -622,10 +638,10 @@ export function withFailureCompared(history: History, result: Outcome): History 
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:324)
+ * (spec/cluster/outcomes.mu:333)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '325:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '334:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -642,12 +658,12 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:339 */
+/** spec/cluster/outcomes.mu:348 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:343) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:352) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -657,7 +673,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
 
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
- * (spec/cluster/outcomes.mu:349)
+ * (spec/cluster/outcomes.mu:358)
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
@@ -671,7 +687,7 @@ export function withoutFailures(h: History): History {
 
 /**
  * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
- * (spec/cluster/outcomes.mu:359)
+ * (spec/cluster/outcomes.mu:368)
  */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -698,7 +714,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:377)
+ * (spec/cluster/outcomes.mu:386)
  */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
@@ -707,7 +723,7 @@ export function withoutHistory(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:383 */
+/** spec/cluster/outcomes.mu:392 */
 export function hasConfiguredAgent(h: History, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -716,7 +732,7 @@ export function hasConfiguredAgent(h: History, cib: Cib): boolean {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:387)
+ * (spec/cluster/outcomes.mu:396)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
@@ -725,7 +741,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
 /**
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
- * (spec/cluster/outcomes.mu:392)
+ * (spec/cluster/outcomes.mu:401)
  */
 export function withoutMonitor(own: Own, job: Job): Own {
   const all = outcomesOf(own, job)
@@ -735,16 +751,16 @@ export function withoutMonitor(own: Own, job: Job): Own {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '396:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '405:79')))),
         ),
-        '396:24',
+        '405:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '400:27').latest &&
-    itemAt(current, 1, '400:56').status === 0 &&
-    !showsFailure(itemAt(current, 1, '400:100'))
+    itemAt(current, 0, '409:27').latest &&
+    itemAt(current, 1, '409:56').status === 0 &&
+    !showsFailure(itemAt(current, 1, '409:100'))
   const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
@@ -755,12 +771,12 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** spec/cluster/outcomes.mu:409 */
+/** spec/cluster/outcomes.mu:418 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:412) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:421) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -775,13 +791,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:423)
+ * (spec/cluster/outcomes.mu:432)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:436) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:445) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -790,7 +806,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:442)
+ * (spec/cluster/outcomes.mu:451)
  */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
@@ -798,7 +814,7 @@ export function isSeenRunning(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:446)
+ * (spec/cluster/outcomes.mu:455)
  */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -815,7 +831,7 @@ export function runs(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:457)
+ * (spec/cluster/outcomes.mu:466)
  */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -830,14 +846,14 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:467) */
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:476) */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === 'demote' && showsFailure(o)
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:473) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:482) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

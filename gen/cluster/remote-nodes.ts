@@ -15,6 +15,7 @@ import {
   keysOf,
   mapValues,
   meets,
+  pairs,
   put,
   size,
   subset,
@@ -48,6 +49,8 @@ import {
   DirectedShape,
   type Expecting,
   ExpectingShape,
+  type FencingNeeded,
+  FencingNeededShape,
   type Planned,
   PlannedShape,
   type Proceed,
@@ -304,6 +307,13 @@ export interface RemoteNodesState {
    * during each fencing, so skipping it again would repeat the fencing for ever.
    */
   readonly graceSkipped: SortedSet<NodeId>
+  /**
+   * Satellites that the transition is fencing. Their reports are not accepted, until an attempt fails after such a report.
+   */
+  readonly beingFenced: SortedSet<NodeId>
+  /** The satellites for which the transition last requested fencing, and those whose report was not accepted. */
+  readonly requested: SortedSet<NodeId>
+  readonly turnedAway: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -354,6 +364,9 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     notices: emptyMap<NodeId, SortedMap<Job, Notice>>(),
     switchedOff: emptySet<NodeId>(),
     graceSkipped: emptySet<NodeId>(),
+    beingFenced: emptySet<NodeId>(),
+    requested: emptySet<NodeId>(),
+    turnedAway: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -390,6 +403,9 @@ function copy(state: RemoteNodesState): Open<RemoteNodesState> {
     notices: state.notices,
     switchedOff: state.switchedOff,
     graceSkipped: state.graceSkipped,
+    beingFenced: state.beingFenced,
+    requested: state.requested,
+    turnedAway: state.turnedAway,
     armed: state.armed,
   }
 }
@@ -474,6 +490,18 @@ function settle(state: Open<RemoteNodesState>, first: RemoteNodesState): boolean
     state.graceSkipped = first.graceSkipped
     settled = true
   }
+  if (phase !== 'Tracking' && !same(state.beingFenced, first.beingFenced)) {
+    state.beingFenced = first.beingFenced
+    settled = true
+  }
+  if (phase !== 'Tracking' && !same(state.requested, first.requested)) {
+    state.requested = first.requested
+    settled = true
+  }
+  if (phase !== 'Tracking' && !same(state.turnedAway, first.turnedAway)) {
+    state.turnedAway = first.turnedAway
+    settled = true
+  }
   return settled
 }
 
@@ -497,6 +525,10 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .with('Render', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body, from }) => onRender(x, body as Render, from))
       .with('Dormant', () => ignoring('the next session begins with a full report'))
+      .exhaustive())
+    .with('FencingNeeded', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
+      .with('Tracking', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
+      .with('Dormant', () => ignoring('the CIB has no satellites'))
       .exhaustive())
     .with('SwitchedOffLate', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
@@ -526,183 +558,190 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:128 */
+/** spec/cluster/remote-nodes.mu:133 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(47, stored !== null)) return x.refuse(47) // no configuration is stored yet
+  if (!x.asked(51, stored !== null)) return x.refuse(51) // no configuration is stored yet
   if (stored !== null) {
-    state.defined = x.wrote(48, stored.current.defined)
+    state.defined = x.wrote(52, stored.current.defined)
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:132 */
+/** spec/cluster/remote-nodes.mu:137 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
-  state.defined = x.wrote(49, stored.current.defined)
-  state.vetted = x.wrote(50, emptySet<NodeId>())
+  state.defined = x.wrote(53, stored.current.defined)
+  state.vetted = x.wrote(54, emptySet<NodeId>())
   // all members store it before they report overdue satellites
-  if (!x.asked(51, state.phase === 'Tracking')) return x.refuse(51)
-  state.revised = x.wrote(52, true)
+  if (!x.asked(55, state.phase === 'Tracking')) return x.refuse(55)
+  state.revised = x.wrote(56, true)
 }
 
-/** spec/cluster/remote-nodes.mu:138 */
+/** spec/cluster/remote-nodes.mu:143 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
-  state.vetted = x.wrote(53, union(state.vetted, nodes))
+  state.vetted = x.wrote(57, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:142 */
+/** spec/cluster/remote-nodes.mu:147 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:143 */
+/** spec/cluster/remote-nodes.mu:148 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
-  state.current = x.wrote(54, ring)
+  state.current = x.wrote(58, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:158 */
+/** spec/cluster/remote-nodes.mu:163 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
-  if (!x.asked(55, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(55)
+  if (!x.asked(59, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(59)
   x.emit(Announce$({
     kind: 'Announce',
     word: Misses$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:162 */
+/** spec/cluster/remote-nodes.mu:167 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   // the message is for another machine, or from an earlier ring
-  if (!x.asked(56, msg.kind === 'Misses')) return x.refuse(56)
+  if (!x.asked(60, msg.kind === 'Misses')) return x.refuse(60)
   if (msg.kind === 'Misses') {
     const { ring, satellites, vetted: theirs } = msg
     // the message is for another machine, or from an earlier ring
-    if (!x.asked(57, same(ring, state.current) && has(state.peers, from2))) return x.refuse(57)
-    state.vouched = x.wrote(58, union(state.vouched, theirs))
-    if (x.asked(59, satellites !== null)) {
+    if (!x.asked(61, same(ring, state.current) && has(state.peers, from2))) return x.refuse(61)
+    state.vouched = x.wrote(62, union(state.vouched, theirs))
+    if (x.asked(63, satellites !== null)) {
       state.agreed = x.wrote(
-        60,
+        64,
         intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
       )
     }
-    state.capable = x.wrote(61, union(state.capable, setOf<NodeId>([from2])))
-    if (x.asked(62, same(state.capable, state.peers))) {
+    state.capable = x.wrote(65, union(state.capable, setOf<NodeId>([from2])))
+    if (x.asked(66, same(state.capable, state.peers))) {
       x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
     }
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:171 */
+/** spec/cluster/remote-nodes.mu:176 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
-  if (x.asked(63, state.phase === 'Dormant')) {
-    x.become(64, 'Tracking')
-    state.overdue = x.wrote(65, state.agreed)
-    state.vetted = x.wrote(66, state.vouched)
-    if (x.asked(67, !same(state.capable, state.peers))) {
+  if (x.asked(67, state.phase === 'Dormant')) {
+    x.become(68, 'Tracking')
+    state.overdue = x.wrote(69, state.agreed)
+    state.vetted = x.wrote(70, state.vouched)
+    if (x.asked(71, !same(state.capable, state.peers))) {
       beginRound(x)
     }
   }
   const added = without(satellites, state.listed)
-  state.listed = x.wrote(68, satellites)
-  state.acts = x.wrote(69, acting)
-  state.grace = x.wrote(70, wait)
-  if (x.asked(71, state.acts || state.overdue !== null)) {
-    state.overdue = x.wrote(72, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
+  state.listed = x.wrote(72, satellites)
+  state.acts = x.wrote(73, acting)
+  state.grace = x.wrote(74, wait)
+  if (x.asked(75, state.acts || state.overdue !== null)) {
+    state.overdue = x.wrote(76, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
     endSession(x, s)
   }
   state.awaited = x.wrote(
-    73,
+    77,
     union(
       intersect(state.awaited, state.listed),
       without(intersect(added, unclean), state.overdue ?? emptySet<NodeId>()),
     ),
   )
-  state.gained = x.wrote(74, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
+  state.gained = x.wrote(78, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:196 */
+/** spec/cluster/remote-nodes.mu:201 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(75, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(76, state.phase === 'Tracking')) return x.refuse(76) // the connection is announced on the next ring
-  state.gained = x.wrote(77, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(79, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(80, state.phase === 'Tracking')) return x.refuse(80) // the connection is announced on the next ring
+  state.gained = x.wrote(81, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:202 */
+/** spec/cluster/remote-nodes.mu:207 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(78, without(state.linked, setOf<NodeId>([satellite])))
+  state.linked = x.wrote(82, without(state.linked, setOf<NodeId>([satellite])))
   // the next ring is only informed of open connections
-  if (!x.asked(79, state.phase === 'Tracking')) return x.refuse(79)
-  state.gained = x.wrote(80, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(81, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  if (!x.asked(83, state.phase === 'Tracking')) return x.refuse(83)
+  state.gained = x.wrote(84, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(85, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:218 */
+/** spec/cluster/remote-nodes.mu:223 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
-  if (!x.asked(82, isCurrentSession(x, satellite, session, self))) return x.refuse(82)
+  if (!x.asked(86, isCurrentSession(x, satellite, session, self))) return x.refuse(86)
   x.emit(Announce$({
     kind: 'Announce',
     word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:237 */
+/** spec/cluster/remote-nodes.mu:242 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Connects') {
       const { ring, gained: opened, broken: closed } = msg
-      if (x.asked(83, same(ring, state.current))) {
+      if (x.asked(87, same(ring, state.current))) {
         connect(x, from2, intersect(opened, state.listed), closed)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite, tenure: session, account: report } = msg
-      if (x.asked(84, isCurrentSession(x, satellite, session, from2))) {
+      if (x.asked(88, isCurrentSession(x, satellite, session, from2))) {
         deliverReport(x, satellite, report)
         break matched
       }
     }
     if (msg.kind === 'Noted') {
       const { ring: ring2 } = msg
-      if (x.asked(85, same(ring2, state.current))) {
-        state.silent = x.wrote(86, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(87, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(88, size(state.silent) === 0)) {
-          state.noting = x.wrote(89, emptySet<NodeId>())
+      if (x.asked(89, same(ring2, state.current))) {
+        state.silent = x.wrote(90, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(91, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(92, size(state.silent) === 0)) {
+          state.noting = x.wrote(93, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (msg.kind === 'GoesOn') {
       const { ring: ring3 } = msg
-      if (x.asked(90, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(91, false)
-        state.excused = x.wrote(92, state.awaited)
+      if (x.asked(94, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(95, false)
+        state.excused = x.wrote(96, state.awaited)
         break matched
       }
     }
     if (msg.kind === 'GivesUp') {
       const { ring: ring4, satellites } = msg
-      if (x.asked(93, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(97, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(94, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(95, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(98, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(99, without(state.awaited, intersect(satellites, state.timed)))
+        break matched
+      }
+    }
+    if (msg.kind === 'Fenced') {
+      const { node, done: done2 } = msg
+      if (x.asked(100, !done2 && has(state.turnedAway, node))) {
+        admit(x, setOf<NodeId>([node]))
         break matched
       }
     }
@@ -714,71 +753,96 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:349 */
+/**
+ * A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
+ * under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
+ * (spec/cluster/remote-nodes.mu:358)
+ */
+function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void {
+  const { state } = x
+  const now = setOf<NodeId>(
+    pairs(keepKeys(requests, state.listed)).filter(([n, request]) => request.action !== 'on').map(([n, request]) => n),
+  )
+  state.beingFenced = x.wrote(
+    101,
+    union(
+      state.beingFenced,
+      without(
+        without(now, state.requested),
+        setOf<NodeId>(pairs(state.liaisons).filter(([n2, s]) => s.reported).map(([n2, s]) => n2)),
+      ),
+    ),
+  )
+  admit(x, without(state.requested, now))
+  state.requested = x.wrote(102, now)
+  announce(x)
+}
+
+/** spec/cluster/remote-nodes.mu:372 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(96, has(state.listed, node))) return x.refuse(96) // the node is not a satellite
+  if (!x.asked(103, has(state.listed, node))) return x.refuse(103) // the node is not a satellite
   // this time the satellite gets its grace period
-  if (!x.asked(97, !has(state.graceSkipped, node))) return x.refuse(97)
-  state.switchedOff = x.wrote(98, union(state.switchedOff, setOf<NodeId>([node])))
+  if (!x.asked(104, !has(state.graceSkipped, node))) return x.refuse(104)
+  state.switchedOff = x.wrote(105, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:357 */
+/** spec/cluster/remote-nodes.mu:380 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
-  state.switchedOff = x.wrote(99, emptySet<NodeId>())
-  state.graceSkipped = x.wrote(100, emptySet<NodeId>())
+  state.switchedOff = x.wrote(106, emptySet<NodeId>())
+  state.graceSkipped = x.wrote(107, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:373 */
+/** spec/cluster/remote-nodes.mu:396 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(101, self === min(state.peers, '374:18'))) return x.refuse(101)
+  if (!x.asked(108, self === min(state.peers, '397:18'))) return x.refuse(108)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:378 */
+/** spec/cluster/remote-nodes.mu:401 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(102, self === min(state.peers, '379:18'))) return x.refuse(102)
+  if (!x.asked(109, self === min(state.peers, '402:18'))) return x.refuse(109)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:386 */
+/** spec/cluster/remote-nodes.mu:409 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(103, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
+  state.notices = x.wrote(110, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:391)
+ * (spec/cluster/remote-nodes.mu:414)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(104, isParentOf(x, node) && valueAt(state.liaisons, node, '394:29').reported && !spared)) {
+  if (x.asked(111, isParentOf(x, node) && valueAt(state.liaisons, node, '417:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '399:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '422:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(105, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(105) // the session continues
-  state.liaisons = x.wrote(106, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(107, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(108, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(112, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(112) // the session continues
+  state.liaisons = x.wrote(113, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(114, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(115, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:410 */
+/** spec/cluster/remote-nodes.mu:433 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -787,7 +851,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive,
   )
 }
 
-/** spec/cluster/remote-nodes.mu:147 */
+/** spec/cluster/remote-nodes.mu:152 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -800,7 +864,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:210) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:215) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
@@ -816,16 +880,16 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:265)
+ * (`opened`). (spec/cluster/remote-nodes.mu:271)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '267:10').parent === parent)) {
+    if (x.asked(9, valueAt(state.liaisons, s, '273:10').parent === parent)) {
       endSession(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '269:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '275:15'))
   for (const s2 of opened.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -845,17 +909,17 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:281) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:287) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '282:10').reported)) return // the satellite had not reported
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '288:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:287)
+ * (spec/cluster/remote-nodes.mu:293)
  */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
@@ -864,25 +928,31 @@ function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:294) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:300) */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
+      if (x.asked(20, has(state.beingFenced, satellite))) {
+        state.turnedAway = x.wrote(21, union(state.turnedAway, setOf<NodeId>([satellite])))
+        break matched
+      }
+    }
+    if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '296:33').reported)) {
+      if (x.asked(22, !valueAt(state.liaisons, satellite, '303:33').reported)) {
         state.liaisons = x.wrote(
-          21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '297:9'), { reported: true })),
+          23,
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '304:9'), { reported: true })),
         )
-        state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
-        state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
-        state.overdue = x.wrote(24, without(state.overdue ?? emptySet<NodeId>(), setOf<NodeId>([satellite])))
-        if (x.asked(25, has(state.excused, satellite))) {
-          state.excused = x.wrote(26, emptySet<NodeId>())
+        state.unnoted = x.wrote(24, union(state.unnoted, setOf<NodeId>([satellite])))
+        state.awaited = x.wrote(25, without(state.awaited, setOf<NodeId>([satellite])))
+        state.overdue = x.wrote(26, without(state.overdue ?? emptySet<NodeId>(), setOf<NodeId>([satellite])))
+        if (x.asked(27, has(state.excused, satellite))) {
+          state.excused = x.wrote(28, emptySet<NodeId>())
         }
-        if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '304:33'))
+        if (x.asked(29, has(state.timed, satellite))) {
+          x.arm(patience, delay(state.grace, '311:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -890,13 +960,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(28, valueAt(state.liaisons, satellite, '307:36').reported)) {
+      if (x.asked(30, valueAt(state.liaisons, satellite, '314:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '312:28').reported)) {
+      if (x.asked(31, valueAt(state.liaisons, satellite, '319:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -910,76 +980,89 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
- * disk. (spec/cluster/remote-nodes.mu:319)
+ * disk. (spec/cluster/remote-nodes.mu:326)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
-  state.noting = x.wrote(30, state.unnoted)
-  state.unnoted = x.wrote(31, emptySet<NodeId>())
-  state.silent = x.wrote(32, state.peers)
-  state.revised = x.wrote(33, false)
+  state.noting = x.wrote(32, state.unnoted)
+  state.unnoted = x.wrote(33, emptySet<NodeId>())
+  state.silent = x.wrote(34, state.peers)
+  state.revised = x.wrote(35, false)
   x.emit(RemotesSeen$({ kind: 'RemotesSeen', nodes: state.noting }))
   x.emit(Announce$({ kind: 'Announce', word: Noted$({ kind: 'Noted', ring: state.current }) }))
 }
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:330)
+ * outstanding. (spec/cluster/remote-nodes.mu:337)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
   announce(x)
-  if (x.asked(34, size(state.silent) === 0 && (size(state.unnoted) !== 0 || state.revised))) {
+  if (x.asked(36, size(state.silent) === 0 && (size(state.unnoted) !== 0 || state.revised))) {
     beginRound(x)
   }
-  state.timed = x.wrote(35, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
-  if (x.asked(36, size(state.timed) === 0)) {
+  state.timed = x.wrote(37, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
+  if (x.asked(38, size(state.timed) === 0)) {
     x.cancel(patience)
   }
-  if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
-    state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '337:7'))
+  if (x.asked(39, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
+    state.timed = x.wrote(40, state.awaited)
+    x.arm(patience, delay(state.grace, '344:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
-  state.excused = x.wrote(39, intersect(intersect(state.excused, missing), state.vetted))
+  state.excused = x.wrote(41, intersect(intersect(state.excused, missing), state.vetted))
   const excusable = !same(missing, state.excused) && subset(missing, state.vetted)
-  if (x.asked(40, excusable && !state.lulling)) {
+  if (x.asked(42, excusable && !state.lulling)) {
     x.arm(lull, 2000)
   }
-  if (x.asked(41, state.lulling && !excusable)) {
+  if (x.asked(43, state.lulling && !excusable)) {
     x.cancel(lull)
   }
-  state.lulling = x.wrote(42, excusable)
-  if (x.asked(43, size(state.silent) === 0 && same(missing, state.excused))) {
+  state.lulling = x.wrote(44, excusable)
+  if (x.asked(45, size(state.silent) === 0 && same(missing, state.excused))) {
     x.emit(Proceed$({ kind: 'Proceed', without: missing }))
   }
 }
 
 /**
+ * Accepts these satellites again, and starts a new session for each one whose report was not accepted.
+ * (spec/cluster/remote-nodes.mu:366)
+ */
+function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
+  const { state } = x
+  state.beingFenced = x.wrote(46, without(state.beingFenced, satellites))
+  for (const s of intersect(intersect(satellites, state.turnedAway), keysOf(state.liaisons)).items) {
+    endSession(x, s)
+  }
+  state.turnedAway = x.wrote(47, without(state.turnedAway, satellites))
+}
+
+/**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:364)
+ * once. (spec/cluster/remote-nodes.mu:387)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
   const lost = without(intersect(state.switchedOff, state.timed), keysOf(state.liaisons))
-  if (!x.asked(44, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
-  state.switchedOff = x.wrote(45, without(state.switchedOff, lost))
-  state.graceSkipped = x.wrote(46, union(state.graceSkipped, lost))
+  if (!x.asked(48, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
+  state.switchedOff = x.wrote(49, without(state.switchedOff, lost))
+  state.graceSkipped = x.wrote(50, union(state.graceSkipped, lost))
   x.arm(suspicion, 30000)
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:225) */
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:230) */
 function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:233 */
+/** spec/cluster/remote-nodes.mu:238 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '233:80').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '238:80').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -989,115 +1072,122 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 148, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 149, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 150, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 151, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 152, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 211, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 6 */ { kind: 'assign', file, line: 213, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 214, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 215, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 267, column: 10, text: 'remoteSessions[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 269, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 271, column: 10, text: 's in keys(remoteSessions)' },
-  /* 12 */ { kind: 'assign', file, line: 272, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 274, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 14 */ { kind: 'assign', file, line: 275, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 276, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 282, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 17 */ { kind: 'assign', file, line: 283, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 289, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 290, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 296, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 297, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 298, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 299, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 300, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 302, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 302, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 304, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 307, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 312, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 320, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 321, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 322, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 323, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 332, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 333, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 334, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 335, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 336, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 341, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 343, column: 8, text: 'excusable and not resumePending' },
-  /* 41 */ { kind: 'if', file, line: 344, column: 8, text: 'resumePending and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 345, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 346, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 366, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 45 */ { kind: 'assign', file, line: 367, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 46 */ { kind: 'assign', file, line: 368, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
-  /* 47 */ { kind: 'when', file, line: 129, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 48 */ { kind: 'assign', file, line: 130, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 49 */ { kind: 'assign', file, line: 133, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 50 */ { kind: 'assign', file, line: 134, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 51 */ { kind: 'when', file, line: 135, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 52 */ { kind: 'assign', file, line: 136, column: 5, text: 'revised := true', field: 'revised' },
-  /* 53 */ { kind: 'assign', file, line: 138, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 54 */ { kind: 'assign', file, line: 145, column: 5, text: 'current := ring', field: 'current' },
-  /* 55 */ { kind: 'when', file, line: 159, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 56 */ { kind: 'when', file, line: 163, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 57 */ { kind: 'when', file, line: 163, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 58 */ { kind: 'assign', file, line: 165, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 59 */ { kind: 'if', file, line: 166, column: 8, text: 'satellites != None' },
-  /* 60 */ { kind: 'assign', file, line: 166, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 61 */ { kind: 'assign', file, line: 167, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 62 */ { kind: 'if', file, line: 168, column: 8, text: 'capable == peers' },
-  /* 63 */ { kind: 'if', file, line: 172, column: 8, text: 'phase == Dormant' },
-  /* 64 */ { kind: 'assign', file, line: 173, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 65 */ { kind: 'assign', file, line: 174, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 66 */ { kind: 'assign', file, line: 175, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 67 */ { kind: 'if', file, line: 178, column: 10, text: 'capable != peers' },
-  /* 68 */ { kind: 'assign', file, line: 181, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 69 */ { kind: 'assign', file, line: 182, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 70 */ { kind: 'assign', file, line: 183, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 71 */ { kind: 'if', file, line: 184, column: 8, text: 'acts or overdue != None' },
-  /* 72 */ { kind: 'assign', file, line: 184, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 73 */ { kind: 'assign', file, line: 189, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 74 */ { kind: 'assign', file, line: 190, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 75 */ { kind: 'assign', file, line: 197, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 76 */ { kind: 'when', file, line: 198, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 77 */ { kind: 'assign', file, line: 199, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 78 */ { kind: 'assign', file, line: 203, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 79 */ { kind: 'when', file, line: 204, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 80 */ { kind: 'assign', file, line: 205, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 81 */ { kind: 'assign', file, line: 206, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 82 */ { kind: 'when', file, line: 219, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 83 */ { kind: 'where', file, line: 239, column: 53, text: 'ring == current' },
-  /* 84 */ { kind: 'where', file, line: 240, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 85 */ { kind: 'where', file, line: 244, column: 29, text: 'ring == current' },
-  /* 86 */ { kind: 'assign', file, line: 245, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 87 */ { kind: 'assign', file, line: 246, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 88 */ { kind: 'if', file, line: 247, column: 12, text: 'silent == {}' },
-  /* 89 */ { kind: 'assign', file, line: 247, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 90 */ { kind: 'where', file, line: 249, column: 43, text: 'ring == current and resumePending' },
-  /* 91 */ { kind: 'assign', file, line: 250, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 92 */ { kind: 'assign', file, line: 251, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 93 */ { kind: 'where', file, line: 253, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 94 */ { kind: 'assign', file, line: 255, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 95 */ { kind: 'assign', file, line: 256, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 96 */ { kind: 'when', file, line: 350, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 97 */ { kind: 'when', file, line: 351, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
-  /* 98 */ { kind: 'assign', file, line: 352, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 99 */ { kind: 'assign', file, line: 358, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 100 */ { kind: 'assign', file, line: 359, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
-  /* 101 */ { kind: 'when', file, line: 374, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 102 */ { kind: 'when', file, line: 379, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 103 */ { kind: 'assign', file, line: 387, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 104 */ { kind: 'if', file, line: 394, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 105 */ { kind: 'when', file, line: 402, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 106 */ { kind: 'assign', file, line: 403, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 107 */ { kind: 'assign', file, line: 404, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 108 */ { kind: 'assign', file, line: 405, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 153, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 154, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 155, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 156, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 157, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 216, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 6 */ { kind: 'assign', file, line: 218, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 219, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 220, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 273, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 275, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 277, column: 10, text: 's in keys(remoteSessions)' },
+  /* 12 */ { kind: 'assign', file, line: 278, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 280, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 14 */ { kind: 'assign', file, line: 281, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 282, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 288, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 17 */ { kind: 'assign', file, line: 289, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 295, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 296, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 302, column: 27, text: 'satellite in beingFenced' },
+  /* 21 */ { kind: 'assign', file, line: 302, column: 55, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
+  /* 22 */ { kind: 'where', file, line: 303, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 23 */ { kind: 'assign', file, line: 304, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 24 */ { kind: 'assign', file, line: 305, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 25 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 26 */ { kind: 'assign', file, line: 307, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 27 */ { kind: 'if', file, line: 309, column: 12, text: 'satellite in excused' },
+  /* 28 */ { kind: 'assign', file, line: 309, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 29 */ { kind: 'if', file, line: 311, column: 12, text: 'satellite in timed' },
+  /* 30 */ { kind: 'where', file, line: 314, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 31 */ { kind: 'where', file, line: 319, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 32 */ { kind: 'assign', file, line: 327, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 33 */ { kind: 'assign', file, line: 328, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 34 */ { kind: 'assign', file, line: 329, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 35 */ { kind: 'assign', file, line: 330, column: 5, text: 'revised := false', field: 'revised' },
+  /* 36 */ { kind: 'if', file, line: 339, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 37 */ { kind: 'assign', file, line: 340, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 38 */ { kind: 'if', file, line: 341, column: 8, text: 'timed == {}' },
+  /* 39 */ { kind: 'if', file, line: 342, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 40 */ { kind: 'assign', file, line: 343, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 41 */ { kind: 'assign', file, line: 348, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 42 */ { kind: 'if', file, line: 350, column: 8, text: 'excusable and not resumePending' },
+  /* 43 */ { kind: 'if', file, line: 351, column: 8, text: 'resumePending and not excusable' },
+  /* 44 */ { kind: 'assign', file, line: 352, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 45 */ { kind: 'if', file, line: 353, column: 8, text: 'silent == {} and missing == excused' },
+  /* 46 */ { kind: 'assign', file, line: 367, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
+  /* 47 */ { kind: 'assign', file, line: 369, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
+  /* 48 */ { kind: 'when', file, line: 389, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 49 */ { kind: 'assign', file, line: 390, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 50 */ { kind: 'assign', file, line: 391, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 51 */ { kind: 'when', file, line: 134, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 52 */ { kind: 'assign', file, line: 135, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 53 */ { kind: 'assign', file, line: 138, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 54 */ { kind: 'assign', file, line: 139, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 55 */ { kind: 'when', file, line: 140, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 56 */ { kind: 'assign', file, line: 141, column: 5, text: 'revised := true', field: 'revised' },
+  /* 57 */ { kind: 'assign', file, line: 143, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 58 */ { kind: 'assign', file, line: 150, column: 5, text: 'current := ring', field: 'current' },
+  /* 59 */ { kind: 'when', file, line: 164, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 60 */ { kind: 'when', file, line: 168, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 61 */ { kind: 'when', file, line: 168, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 62 */ { kind: 'assign', file, line: 170, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 63 */ { kind: 'if', file, line: 171, column: 8, text: 'satellites != None' },
+  /* 64 */ { kind: 'assign', file, line: 171, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 65 */ { kind: 'assign', file, line: 172, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 66 */ { kind: 'if', file, line: 173, column: 8, text: 'capable == peers' },
+  /* 67 */ { kind: 'if', file, line: 177, column: 8, text: 'phase == Dormant' },
+  /* 68 */ { kind: 'assign', file, line: 178, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 69 */ { kind: 'assign', file, line: 179, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 70 */ { kind: 'assign', file, line: 180, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 71 */ { kind: 'if', file, line: 183, column: 10, text: 'capable != peers' },
+  /* 72 */ { kind: 'assign', file, line: 186, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 73 */ { kind: 'assign', file, line: 187, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 74 */ { kind: 'assign', file, line: 188, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 75 */ { kind: 'if', file, line: 189, column: 8, text: 'acts or overdue != None' },
+  /* 76 */ { kind: 'assign', file, line: 189, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 77 */ { kind: 'assign', file, line: 194, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 78 */ { kind: 'assign', file, line: 195, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 79 */ { kind: 'assign', file, line: 202, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 80 */ { kind: 'when', file, line: 203, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 81 */ { kind: 'assign', file, line: 204, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 82 */ { kind: 'assign', file, line: 208, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 83 */ { kind: 'when', file, line: 209, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 84 */ { kind: 'assign', file, line: 210, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 85 */ { kind: 'assign', file, line: 211, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 86 */ { kind: 'when', file, line: 224, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 87 */ { kind: 'where', file, line: 244, column: 53, text: 'ring == current' },
+  /* 88 */ { kind: 'where', file, line: 245, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 89 */ { kind: 'where', file, line: 249, column: 29, text: 'ring == current' },
+  /* 90 */ { kind: 'assign', file, line: 250, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 91 */ { kind: 'assign', file, line: 251, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 92 */ { kind: 'if', file, line: 252, column: 12, text: 'silent == {}' },
+  /* 93 */ { kind: 'assign', file, line: 252, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 94 */ { kind: 'where', file, line: 254, column: 43, text: 'ring == current and resumePending' },
+  /* 95 */ { kind: 'assign', file, line: 255, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 96 */ { kind: 'assign', file, line: 256, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 97 */ { kind: 'where', file, line: 258, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 98 */ { kind: 'assign', file, line: 260, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 99 */ { kind: 'assign', file, line: 261, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 100 */ { kind: 'where', file, line: 263, column: 35, text: 'not done and node in turnedAway' },
+  /* 101 */ { kind: 'assign', file, line: 360, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
+  /* 102 */ { kind: 'assign', file, line: 362, column: 5, text: 'requested := now', field: 'requested' },
+  /* 103 */ { kind: 'when', file, line: 373, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 104 */ { kind: 'when', file, line: 374, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 105 */ { kind: 'assign', file, line: 375, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 106 */ { kind: 'assign', file, line: 381, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 107 */ { kind: 'assign', file, line: 382, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 108 */ { kind: 'when', file, line: 397, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 109 */ { kind: 'when', file, line: 402, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 110 */ { kind: 'assign', file, line: 410, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 111 */ { kind: 'if', file, line: 417, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 112 */ { kind: 'when', file, line: 425, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 113 */ { kind: 'assign', file, line: 426, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 114 */ { kind: 'assign', file, line: 427, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 115 */ { kind: 'assign', file, line: 428, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1140,6 +1230,9 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
     },
     { name: 'switchedOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'graceSkipped', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
+    { name: 'beingFenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
+    { name: 'requested', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
+    { name: 'turnedAway', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
   ],
   fresh,
   react,
@@ -1158,6 +1251,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | Expecting
     | Linked
     | Unlinked
+    | FencingNeeded
     | SwitchedOffLate
     | Planned
     | Directed
@@ -1177,7 +1271,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '26be08dbc95473848038557b44b4b25b2bc72727e22c84c3304afbc01a108337',
+  hash: '973e4c9270232e5c476be587115cd6cc58be10f86997a2f666c74e73a59a4a3b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,
@@ -1198,6 +1292,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     ExpectingShape,
     LinkedShape,
     UnlinkedShape,
+    FencingNeededShape,
     SwitchedOffLateShape,
     PlannedShape,
     DirectedShape,

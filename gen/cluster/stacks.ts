@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '2daa205010aa43b34db10f8432b63114e9c55d6acdd1b2ce6c76c9d66751a6d5',
+  hash: '07d00ac3835a9e0aa2c201416a187405fc0a7ea410ba3db063b49091ce0042d2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -357,12 +357,9 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
   return all
 }
 
-/**
- * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:144)
- */
-export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
-  let kept: SortedSet<number> = some
+/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:144) */
+export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
+  let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
@@ -371,14 +368,23 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
     for (const id of more.items) {
       before2 = union(before2, valueAt(steps, id, '149:41').after)
     }
-    more = only(without(before2, kept), id2 => has(steps, id2))
-    kept = union(kept, more)
+    more = only(without(before2, all), id2 => has(steps, id2))
+    all = union(all, more)
   }
-  const reports = setOf<number>(pairs(steps).filter(([id3, s]) => isPseudoOrPostNotification(s)).map(([id3, s]) => id3))
+  return all
+}
+
+/**
+ * The steps `some` and all that they wait for, followed by the notifications that report their completion.
+ * (spec/cluster/steps.mu:157)
+ */
+export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
+  const kept = withPredecessors(steps, some)
+  const reports = setOf<number>(pairs(steps).filter(([id, s]) => isPseudoOrPostNotification(s)).map(([id, s]) => id))
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:156 */
+/** spec/cluster/steps.mu:162 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -393,7 +399,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
  * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
- * partition, so it is only stopped. (spec/cluster/steps.mu:167)
+ * partition, so it is only stopped. (spec/cluster/steps.mu:173)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -421,12 +427,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:186 */
+/** spec/cluster/steps.mu:192 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:189) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:195) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -450,7 +456,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:199)
+ * (spec/cluster/steps.mu:205)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -471,7 +477,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:213)
+ * find a resource to stop. (spec/cluster/steps.mu:219)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -485,7 +491,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:221 */
+/** spec/cluster/steps.mu:227 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -500,19 +506,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '232:56').name,
+    name: itemAt(work.resources, r, '238:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '233:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '239:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '234:54').name,
+    name: itemAt(work.resources, r, '240:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:243) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:249) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -525,10 +531,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:258 */
+/** spec/cluster/steps.mu:264 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '259:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '260:15')
+  const resource = itemAt(work.resources, r, '265:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '266:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -546,7 +552,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:277)
+ * (spec/cluster/steps.mu:283)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -566,18 +572,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:288)
+ * (spec/cluster/steps.mu:294)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '292:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '298:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '293:19').resource,
+        itemAt(work.actions, s.action, '299:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '294:22').removed &&
-                itemAt(work.resources, topOf(work, it), '294:52').promotable
+            ? itemAt(work.resources, it, '300:22').removed &&
+                itemAt(work.resources, topOf(work, it), '300:52').promotable
             : false,
       )
   )

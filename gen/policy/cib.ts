@@ -95,8 +95,16 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:74) */
-export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
+/**
+ * A promotion score on a node. Agents set transient ones; a `permanent` one is a node attribute in the configuration.
+ * (spec/policy/cib.mu:74)
+ */
+export type Promotion = Rec & {
+  readonly name: string
+  readonly number: number | null
+  readonly score: number
+  readonly permanent: boolean
+}
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
@@ -331,6 +339,7 @@ export const PromotionShape: RecordShape = {
     { name: 'name', shape: { kind: 'text' } },
     { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'score', shape: { kind: 'int' } },
+    { name: 'permanent', shape: { kind: 'bool' } },
   ],
 }
 

@@ -134,7 +134,7 @@ const Request$ = maker<Request>('host', 'on')
 const Defect$ = maker<Defect>('name', 'host', 'task')
 const Copy$ = maker<Copy>('name', 'host')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Promotion$ = maker<Promotion>('name', 'number', 'score')
+const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
 
 export const defaultPromotionScore: number = 5
 
@@ -500,7 +500,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 }
 
 /**
- * Removes the promotion score of an instance that stops. A negative score remains.
+ * Removes the promotion score of an instance that stops. A negative or permanent score remains.
  * (spec/survival/reaction.mu:267)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
@@ -513,7 +513,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
         alter(itemAt(cluster2.cib.nodes, h, '268:3'), {
           promotions: new List<Promotion>(
             itemAt(cluster2.cib.nodes, h, '270:14').promotions.items.filter(
-              p => p.name !== job.name || p.number !== job.number || p.score < 0
+              p => p.name !== job.name || p.number !== job.number || p.score < 0 || p.permanent
             ),
           ),
         }),
@@ -555,7 +555,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
             alter(itemAt(cluster2.cib.nodes, n, '286:7'), {
               promotions: append(
                 itemAt(cluster2.cib.nodes, n, '287:9').promotions,
-                Promotion$({ name: job.name, number: job.number, score }),
+                Promotion$({ name: job.name, number: job.number, score, permanent: false }),
               ),
             }),
             '286:7',

@@ -3,7 +3,7 @@
 /// The parameters may be secret, so the runtime holds the records: one in memory, and one on disk for the node's next incarnation, which
 /// probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `cluster/outcomes`.
 
-use cluster/outcomes: Job, isProbe
+use cluster/outcomes: Job, isAdoptingProbe, isProbe
 
 /// `Remember` makes this call the resource's record.
 type RecordChange = Remember | Forget | Keep
@@ -38,11 +38,15 @@ fn inheritedRecordBefore(job: Job): RecordChange =
 /// proves nothing about a resource that a migration may have brought.
 fn inheritedRecordAfter(job: Job, status: int, code: int, isRecorded: bool, asRecorded: bool): RecordChange =
   if not affectsInheritance(job) then Keep
-  else if isProbe(job) and foundActive(status, code) and not isRecorded or isSuccessfulReload(job.task, status, code)
+  else if isProbe(job) and foundActive(status, code) and (not isRecorded or isAdoptingProbe(job) and not asRecorded)
+    or isSuccessfulReload(job.task, status, code)
     then Remember
   else if isProbe(job) and asRecorded and status == 0 and code == 7 or job.task == "stop" and succeeded(status, code)
     then Forget
   else Keep
+
+/// Whether the result of a probe with the configured parameters is discarded, and the probe repeated with the recorded ones.
+fn repeatsAsRecorded(job: Job, status: int, code: int): bool = isAdoptingProbe(job) and not foundActive(status, code)
 
 /// The probe by which the next incarnation looks for the job's resource.
 fn inheritedProbe(job: Job): Job = job with { task: "monitor", expected: 7 }

@@ -7,8 +7,8 @@
 use policy/cib: Cib, History
 use policy/scheduler: unpackConfiguration
 use policy/unpack/history: unpackHistory
-use cluster/outcomes: Job, NodeHistory, Instance, jobFor, mayRun, nodeHistoryOf, showsFailure, withoutFailures,
-  withoutHistory
+use cluster/outcomes: Job, NodeHistory, Instance, adoptingProbeFor, jobFor, mayRun, nodeHistoryOf, showsFailure,
+  withoutFailures, withoutHistory
 use cluster/peers: isOnline, withNodeHistory
 use cluster/recovery: lineage
 use cluster/steps: defaultOperationTimeout
@@ -106,15 +106,30 @@ fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
 
 /// The probes that the controller runs itself, with the agent and parameters of the start. The scheduler's probe would not find a
 /// resource whose definition has changed. Nor may the scheduler lose sight of the `pinned` resources, even for a moment.
-fn ownProbesDue(own: NodeHistory, cib: Cib, pinned: set<text>): list<Job> {
+///
+/// An operator may have restarted an unmanaged resource by hand to apply new parameters. Its probe therefore tries those first, and the
+/// resource counts as running with them if they find it, as in Pacemaker. `RefreshedAfterRestartByHand` (cluster/models/settling) checks that.
+fn ownProbesDue(host: int, cib: Cib, pinned: set<text>): list<Job> {
+  let own = nodeHistoryOf(cib.nodes[host])
   let configured = markedAndConfigured(own, cib)
-  return [
-    jobFor(h, "monitor", defaultOperationTimeout)
+  let due = [
+    h
     for h in own.histories
     where h.cleanedUp
       and mayRun(h.entries)
       and (h.changedSinceStart != None or instanceOf(h) not in configured or h.name in pinned)
   ]
+  let changed = { h.name for h in due where h.changedSinceStart != None and instanceOf(h) in configured }
+  let byHand = if changed == {} then {} else changed & unmanagedOn(host, cib)
+  return [
+    if h.name in byHand then adoptingProbeFor(h, defaultOperationTimeout)
+    else jobFor(h, "monitor", defaultOperationTimeout)
+    for h in due
+  ]
+}
+fn unmanagedOn(host: int, cib: Cib): set<text> {
+  let work = unpackConfiguration(cib)
+  return { r.name for r in work.resources where not r.managed or work.nodes[host].maintenance }
 }
 
 /// The CIB without the marked histories that the scheduler has to probe.

@@ -131,6 +131,8 @@ machine Controller {
     aborted as "stale": bool = true
     /// Steps that are executed even after an abort: notifications, and the second half of a live migration.
     unabortableSteps as "lasting": set<int> = {}
+    /// Steps that complete a restart although attributes have aborted the transition (see `cluster/restarts`).
+    restarting: set<int> = {}
     /// The source and target of each migration step.
     routes: map<int, Route> = {}
     /// A migration may still arrive from an unclean node that this transition does not fence.

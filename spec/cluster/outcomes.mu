@@ -87,13 +87,18 @@ fn failureComparisonFor(h: History): Job = jobFor(h, "compare", 0) with { expect
 fn comparesFailure(job: Job): bool = job.task == "compare" and job.expected == 1
 fn awaitsComparison(o: OpHistoryEntry): bool = o.isLastFailure and o.parameters == Unrecorded
 
+/// A probe that tries the configured parameters, and those of the start only if the former do not find the resource. Its expected exit
+/// code marks it.
+fn adoptingProbeFor(h: History, timeout: int): Job = jobFor(h, "monitor", timeout) with { expected: 0 }
+fn isAdoptingProbe(job: Job): bool = isProbe(job) and job.expected == 0
+
 fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEntry =
   OpHistoryEntry(
     task: job.task,
     interval: job.interval,
     status: status,
     code: code,
-    expected: job.expected,
+    expected: if isProbe(job) then 7 else job.expected,
     call: 0,
     changed: Some(at),
     isLastFailure: latest,
@@ -271,6 +276,10 @@ fn recordAction(inout history: History, job: Job, result: OpHistoryEntry) {
   history.entries := append(others, result with { parameters: Same })
   history.cleanedUp := false
   if not mayRun(history.entries) { history := asDefinedBy(history, job) }
+  // Only a comparison shows which parameters have found the resource.
+  if isAdoptingProbe(job) and history.changedSinceStart != None {
+    history.changedSinceStart := Some(Unrecorded)
+  }
 }
 
 /// Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a

@@ -28,7 +28,7 @@ use totem/types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
 use cluster/messages: Announce, Announced, Planned, Synchronized, SatellitesSupported, SatellitesExpected,
   CommandSatellite, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested, RemotesSeen, RemotesSettled,
-  Proceed, satellitesOf
+  Proceed, FencingNeeded, satellitesOf
 use cluster/fencer: SwitchedOffLate
 use cluster/outcomes: Job
 use cluster/recovery: RecoveryHint, recoveryHintsOn
@@ -117,6 +117,11 @@ machine RemoteNodes {
     /// Satellites whose grace period was recently skipped for that reason. One that boots before its loss is detected reconnects
     /// during each fencing, so skipping it again would repeat the fencing for ever.
     graceSkipped: set<Node> = {}
+    /// Satellites that the transition is fencing. Their reports are not accepted, until an attempt fails after such a report.
+    beingFenced: set<Node> = {}
+    /// The satellites for which the transition last requested fencing, and those whose report was not accepted.
+    requested: set<Node> = {}
+    turnedAway: set<Node> = {}
   }
   /// The grace period.
   timer gracePeriod as "patience" = 20s
@@ -255,6 +260,7 @@ machine RemoteNodes {
         overdue := Some((overdue ?? {}) + satellites & timed)
         awaited := awaited - satellites & timed
       }
+      Fenced(node, done, _) where not done and node in turnedAway => admit({ node })
       _ => return
     }
     review()
@@ -293,6 +299,7 @@ machine RemoteNodes {
   /// Passes a satellite's delivered report to the controller.
   routine deliverReport(satellite: Node, report: RemoteReport) {
     match report {
+      WholeState(_) where satellite in beingFenced => turnedAway := turnedAway + { satellite }
       WholeState(own) where not remoteSessions[satellite].reported => {
         remoteSessions[satellite].reported := true
         unstored := unstored + { satellite }
@@ -344,6 +351,22 @@ machine RemoteNodes {
     if resumePending and not excusable { cancel resumeDelay }
     resumePending := excusable
     if silent == {} and missing == excused { emit Proceed(without: missing) }
+  }
+
+  /// A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
+  /// under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
+  on FencingNeeded(requests) in Tracking {
+    let now = { n for n, request in requests & listed where request.action != "on" }
+    beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })
+    admit(requested - now)
+    requested := now
+    announce()
+  }
+  /// Accepts these satellites again, and starts a new session for each one whose report was not accepted.
+  routine admit(satellites: set<Node>) {
+    beingFenced := beingFenced - satellites
+    for s in satellites & turnedAway & keys(remoteSessions) { endSession(s) }
+    turnedAway := turnedAway - satellites
   }
 
   on SwitchedOffLate(node) in Tracking {
@@ -405,7 +428,7 @@ machine RemoteNodes {
     awaited := awaited - { node }
     review()
   }
-  ignore Planned, CommandSatellite in Dormant because "the CIB has no satellites"
+  ignore Planned, CommandSatellite, FencingNeeded in Dormant because "the CIB has no satellites"
 
   on Prepared(satellite, session, directive, notice, call) {
     send RemoteCommand(session, directive: directive, notice: notice, call: call) to { satellite } & linked

@@ -140,16 +140,22 @@ fn withSuccessors(steps: map<int, Step>, some: set<int>): set<int> {
   return all
 }
 
-/// The steps `some` and all that they wait for, followed by the notifications that report their completion.
-fn necessaryFor(steps: map<int, Step>, some: set<int>): map<int, Step> {
-  var kept = some
+/// The steps `some`, and all steps that they wait for directly or indirectly.
+fn withPredecessors(steps: map<int, Step>, some: set<int>): set<int> {
+  var all = some
   var more = some
   while more != {} limit size(steps) {
     var before: set<int> = {}
     for id in more { before := before + steps[id].after }
-    more := { id for id in before - kept where id in steps }
-    kept := kept + more
+    more := { id for id in before - all where id in steps }
+    all := all + more
   }
+  return all
+}
+
+/// The steps `some` and all that they wait for, followed by the notifications that report their completion.
+fn necessaryFor(steps: map<int, Step>, some: set<int>): map<int, Step> {
+  let kept = withPredecessors(steps, some)
   let reports = { id for id, s in steps where isPseudoOrPostNotification(s) }
   return steps - withSuccessors(steps, keys(steps) - kept - reports)
 }

@@ -70,8 +70,8 @@ type FailCountEntry as "Failures" = {
   reason: text = ""
 }
 
-/// A promotion score that an agent has set on a node.
-type Promotion = { name: text, number: int?, score: int }
+/// A promotion score on a node. Agents set transient ones; a `permanent` one is a node attribute in the configuration.
+type Promotion = { name: text, number: int?, score: int, permanent: bool = false }
 
 /// A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
 /// not in it; -1: it never was).

@@ -263,12 +263,12 @@ fn connectRemote(inout cluster: ClusterState, name: text) {
   }
 }
 
-/// Removes the promotion score of an instance that stops. A negative score remains.
+/// Removes the promotion score of an instance that stops. A negative or permanent score remains.
 fn withdrawPromotionScore(inout cluster: ClusterState, h: int, job: Job) {
   cluster.cib.nodes[h].promotions := [
     p
     for p in cluster.cib.nodes[h].promotions
-    where p.name != job.name or p.number != job.number or p.score < 0
+    where p.name != job.name or p.number != job.number or p.score < 0 or p.permanent
   ]
 }
 

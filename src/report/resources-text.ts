@@ -109,6 +109,7 @@ function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
     ...(one.removed ? ['removed'] : []),
     ...(one.disabled ? ['disabled'] : []),
     ...(one.maintenance ? ['maintenance'] : one.unmanaged ? ['unmanaged'] : []),
+    ...(one.blocked ? ['blocked'] : []),
     ...doing,
   ]
   return `${roles.join(', ') || 'Stopped'}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`

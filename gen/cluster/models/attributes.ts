@@ -68,7 +68,7 @@ const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'p
 const PromotedByScore$ = maker<PromotedByScore>('kind', 'resource')
 const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
-const Promotion$ = maker<Promotion>('name', 'number', 'score')
+const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
 
 /** spec/cluster/models/attributes.mu:22 */
 export function unscored(given2: Cluster): Cluster {
@@ -199,7 +199,7 @@ function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
 /** spec/cluster/models/attributes.mu:43 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
-  const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
+  const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1, permanent: false }) })
   update(
     x,
     AttributeUpdate$({
@@ -256,7 +256,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: '071893823d50d9268d6c7062cdad89b55172dc898a80974fc1bcaf1eb304673e',
+  hash: 'a3fd5add9f6c5cd71fb9e2592934ca1ad2332e07c36d046f7bd6665e785a767e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -54,7 +54,7 @@ const Cib$ = maker<Cib>(
   'tickets',
 )
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
-const Promotion$ = maker<Promotion>('name', 'number', 'score')
+const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
@@ -175,7 +175,9 @@ export function promotable(given2: Cluster, notify: boolean): Cluster {
     cib: alter(given2.cib, {
       nodes: new List<NodeEntry>(
         given2.cib.nodes.items.map(
-          n => alter(n, { promotions: List.of<Promotion>(Promotion$({ name: 'web', number: null, score: 5 })) })
+          n => alter(n, {
+            promotions: List.of<Promotion>(Promotion$({ name: 'web', number: null, score: 5, permanent: false })),
+          })
         ),
       ),
       resources: List.of<ResourceEntry>(
@@ -342,8 +344,8 @@ export function unpromoted(given2: Cluster): Cluster {
  * `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
  * (spec/cluster/models/cibs.mu:153)
  */
-export function promotionTicketed(given2: Cluster): Cluster {
-  let cluster2: Cluster = promotable(given2, false)
+export function promotionTicketed(given2: Cluster, notify: boolean): Cluster {
+  let cluster2: Cluster = promotable(given2, notify)
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       constraints: List.of<Constraint>(

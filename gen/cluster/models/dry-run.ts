@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '3c41bf2bb19e58f1e65d56937c1d6f551524d00acbc56e3787212fc6de5c7706',
+  hash: 'd4a2da009f7be8d32d64e1dcbbcdab8a30542d05aeb01492f0374aa2f72659d1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '4c6004d572db869b3bc1b250771d1b0f6ce6f3eabbef23debccee702cb94a6d8',
+  hash: '3eff9cded960f045d04731666f955ef64be227a283f01385f2ae30a017bc0643',
   config: settings.fields,
   phases: [],
   state: rules.state,

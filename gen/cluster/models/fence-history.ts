@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '23d7a02b3a36bbddfa77685c2d8a873579b0a4ecf16e8e98720ba9661b991665',
+  hash: 'e65091eaf6846008af6c6127b966bb3bd19c3d1393973c7794f54f384d271adc',
   config: settings.fields,
   phases: [],
   state: rules.state,

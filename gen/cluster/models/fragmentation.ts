@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '78f1ed5d9edc6da846e8af2b30ad141d8865f5ada4cd6b3a846e7780bb95119f',
+  hash: '66c747e2379180ff4441337d72e84dc487484efca7ff1cd4c9c7d684c3092db6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '464bf342ad961424e3410225d5d558d93501320b3ac14851118b7f2d2d63dda1',
+  hash: 'd65bb0edd071adeba0a24280fb86207cd73964cc33a0c5adbf700e027262e95c',
   config: settings.fields,
   phases: [],
   state: rules.state,

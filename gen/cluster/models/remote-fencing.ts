@@ -4,6 +4,7 @@ import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
 import { emptySet } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -16,16 +17,18 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Shot, ShotShape } from '../../cluster/fencer.ts'
+import { type Shoot, ShootShape, type Shot, ShotShape } from '../../cluster/fencer.ts'
 
 /** The fencing of a satellite that comes back too late. */
 
 const file = 'spec/cluster/models/remote-fencing.mu'
+const { int } = partialOps(file)
 
 export interface DeviceSuccessConfig {}
 
 export interface DeviceSuccessState {
   readonly reported: boolean
+  readonly calls: number
   readonly armed: SortedSet<Named>
 }
 
@@ -37,6 +40,7 @@ type DeviceSuccessWork = Work<DeviceSuccessConfig, DeviceSuccessState>
 function fresh(): DeviceSuccessState {
   return {
     reported: false,
+    calls: 0,
     armed: emptySet(),
   }
 }
@@ -45,6 +49,7 @@ function fresh(): DeviceSuccessState {
 function copy(state: DeviceSuccessState): Open<DeviceSuccessState> {
   return {
     reported: state.reported,
+    calls: state.calls,
     armed: state.armed,
   }
 }
@@ -53,14 +58,23 @@ function copy(state: DeviceSuccessState): Open<DeviceSuccessState> {
 function react(name: string): Reaction<DeviceSuccessWork> {
   return match<string, Reaction<DeviceSuccessWork>>(name)
     .with('start', () => () => {})
+    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
     .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-fencing.mu:13 */
+/** spec/cluster/models/remote-fencing.mu:15 */
+function onShoot(x: DeviceSuccessWork, { device, action }: Shoot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(0, device === 'switch' && action === 'reboot')) {
+    state.calls = x.wrote(1, int(state.calls + 1, '16:61'))
+  }
+}
+
+/** spec/cluster/models/remote-fencing.mu:18 */
 function onShot(x: DeviceSuccessWork, { done: done2 }: Shot, node: NodeId): void {
   const { state } = x
-  state.reported = x.wrote(0, state.reported || done2)
+  state.reported = x.wrote(2, state.reported || done2)
 }
 
 const settings: Settings<DeviceSuccessConfig> = {
@@ -70,30 +84,33 @@ const settings: Settings<DeviceSuccessConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 13, column: 39, text: 'reported := reported or done', field: 'reported' },
+  /* 0 */ { kind: 'if', file, line: 16, column: 8, text: 'device == "switch" and action == "reboot"' },
+  /* 1 */ { kind: 'assign', file, line: 16, column: 52, text: 'calls := calls + 1', field: 'calls' },
+  /* 2 */ { kind: 'assign', file, line: 18, column: 39, text: 'reported := reported or done', field: 'reported' },
 ]
 
 const rules: Rules<DeviceSuccessConfig, DeviceSuccessState> = {
   state: [
     { name: 'reported', shape: { kind: 'bool' }, durable: false },
+    { name: 'calls', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<DeviceSuccessState, Open<DeviceSuccessState>>(before, write),
 }
 
-/** spec/cluster/models/remote-fencing.mu:9 */
+/** spec/cluster/models/remote-fencing.mu:10 */
 export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '4ca1713665bf21b5455608bfb006b58822a02b87bafa011796525cb1a4cf65e4',
+  hash: 'be6ccc414cfe8ddbce60be96c3698143e548fccb523a0e8a990f7bcb3b275e15',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [ShotShape],
+  hears: [ShootShape, ShotShape],
   sends: [],
   emits: [],
   sites,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'b1b042e8c1edb552318e86f81234c56f41e944ecdd983fd8b2f39d1f5b469dd2',
+  hash: '16bd6a01963e71d14ed6bd618eaefe5f2af23ab67ed17a11f6aceb04b1b95ea3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, Site } from '../../../src/core/machine.ts'
-import { alter, emptySet, has, union, without } from '../../../src/core/ops.ts'
+import { alter, among, append, emptySet, has, negate, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -17,6 +17,13 @@ import {
 } from '../../../src/core/reduce.ts'
 import { List, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import type { Assignment, AttributeUpdate, AttributeValue } from '../../cluster/attribute-values.ts'
+import {
+  type AttributeUpdated,
+  AttributeUpdatedShape,
+  type UpdateAttribute,
+  UpdateAttributeShape,
+} from '../../cluster/attributes.ts'
 import {
   type Cluster,
   type CompareParameters,
@@ -25,30 +32,43 @@ import {
   EndedShape,
   type ParametersCompared,
   ParametersComparedShape,
+  type Reconfigured,
+  ReconfiguredShape,
   type Run,
   RunShape,
 } from '../../cluster/messages.ts'
 import { set, sized, value } from '../../cluster/models/cibs.ts'
-import { type Ending, isProbe } from '../../cluster/outcomes.ts'
-import type { Constraint, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
-import type { Value } from '../../policy/values.ts'
+import { labelIn } from '../../cluster/models/world.ts'
+import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
+import type { Constraint, Location, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
+import { infinity } from '../../policy/scores.ts'
+import type { Rule, Value } from '../../policy/values.ts'
 
 /**
  * Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents never fail.
  */
 
 const file = 'spec/cluster/models/settling.mu'
-const { int, itemAt, replaceAt } = partialOps(file)
+const { itemAt, replaceAt } = partialOps(file)
 
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
 const Ordered$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
+const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
+const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
+const Places$ = maker<Constraint>('kind', '_1')
+const exits$ = maker<Named>('kind')
+const AttributeValue$ = maker<AttributeValue>('exact', 'parsed', 'promotion', 'health')
+const Assign$ = maker<Assignment>('kind', 'value')
+const Unset$ = maker<Assignment>('kind')
+const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'private', 'dampen')
+const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
+const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
-const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 
-/** spec/cluster/models/settling.mu:38 */
+/** spec/cluster/models/settling.mu:75 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
@@ -65,11 +85,11 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:52)
+ * (spec/cluster/models/settling.mu:89)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
-  const web = itemAt(given2.cib.resources, 0, '54:13')
+  const web = itemAt(given2.cib.resources, 0, '91:13')
   const single = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]]))
   const interleaved = set(mapOf<string, Value>([['interleave', value('true', true, null)]]))
   return alter(given2, {
@@ -91,7 +111,7 @@ export function behindUnrunnableInstance(): Cluster {
   })
 }
 
-/** spec/cluster/models/settling.mu:94 */
+/** spec/cluster/models/settling.mu:131 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -99,21 +119,52 @@ export function withOtherAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '94:43'), { type: 'Other' }),
-        '94:43',
+        alter(itemAt(given3.cib.resources, 0, '131:43'), { type: 'Other' }),
+        '131:43',
       ),
     }),
   })
   return given3
 }
 
-export interface PromptAgentsConfig {}
+/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:154) */
+export function needingAttribute(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '155:54'), { name: 'address' })),
+    }),
+  })
+  const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
+  const location = Location$({
+    name: 'up',
+    resource: 1,
+    role: 0,
+    rule,
+    score: negate(infinity),
+    attribute: null,
+    discovery: 'always',
+  })
+  given3 = alter(given3, {
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: location })) }),
+  })
+  return given3
+}
+
+export interface PromptAgentsConfig {
+  readonly publishes: boolean
+}
 
 export interface PromptAgentsState {
   readonly active: SortedSet<string>
-  /** How often `web` has been stopped, and the agents that have probed a resource here. */
-  readonly stops: number
+  /** The resources that have been stopped, in order, and the agents that have probed a resource here. */
+  readonly stops: List<string>
   readonly probedBy: SortedSet<string>
+  /** The labels of the parameters of `web` in the CIB, and in the record of its call. */
+  readonly configured: string
+  readonly recorded: string
+  /** The operation that waits for the answer to its write of the attribute. */
+  readonly writing: Job | null
   readonly armed: SortedSet<Named>
 }
 
@@ -121,12 +172,17 @@ type PromptAgentsGiven = Given<PromptAgentsConfig>
 type PromptAgentsReading = Reading<PromptAgentsConfig, PromptAgentsState>
 type PromptAgentsWork = Work<PromptAgentsConfig, PromptAgentsState>
 
+const exits: Named = exits$({ kind: 'exits' })
+
 /** The state before `start`. */
 function fresh(): PromptAgentsState {
   return {
     active: emptySet<string>(),
-    stops: 0,
+    stops: List.of<string>(),
     probedBy: emptySet<string>(),
+    configured: '',
+    recorded: '',
+    writing: null,
     armed: emptySet(),
   }
 }
@@ -137,6 +193,9 @@ function copy(state: PromptAgentsState): Open<PromptAgentsState> {
     active: state.active,
     stops: state.stops,
     probedBy: state.probedBy,
+    configured: state.configured,
+    recorded: state.recorded,
+    writing: state.writing,
     armed: state.armed,
   }
 }
@@ -145,81 +204,149 @@ function copy(state: PromptAgentsState): Open<PromptAgentsState> {
 function react(name: string): Reaction<PromptAgentsWork> {
   return match<string, Reaction<PromptAgentsWork>>(name)
     .with('start', () => () => {})
+    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('AttributeUpdated', () => x => onAttributeUpdated(x))
+    .with('exits', () => x => onExits(x))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:24 */
-function onRun(x: PromptAgentsWork, { job }: Run): void {
+/** spec/cluster/models/settling.mu:38 */
+function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
-  if (x.asked(0, job.task === 'start')) {
-    state.active = x.wrote(1, union(state.active, setOf<string>([job.name])))
+  state.configured = x.wrote(0, labelIn(cluster))
+}
+
+/** spec/cluster/models/settling.mu:39 */
+function onRun(x: PromptAgentsWork, { job }: Run): void {
+  const { config, self, state } = x
+  if (x.asked(1, job.task === 'start')) {
+    state.active = x.wrote(2, union(state.active, setOf<string>([job.name])))
   }
-  if (x.asked(2, job.task === 'stop')) {
-    state.active = x.wrote(3, without(state.active, setOf<string>([job.name])))
-  }
-  if (x.asked(4, job.task === 'stop' && job.name === 'web')) {
-    state.stops = x.wrote(5, int(state.stops + 1, '27:60'))
+  if (x.asked(3, job.task === 'stop')) {
+    state.active = x.wrote(4, without(state.active, setOf<string>([job.name])))
+    state.stops = x.wrote(5, append(state.stops, job.name))
   }
   if (x.asked(6, isProbe(job))) {
     state.probedBy = x.wrote(7, union(state.probedBy, setOf<string>([job.type])))
   }
+  if (x.asked(8, job.name === 'web' && (job.task === 'start' || isAdoptingProbe(job)))) {
+    state.recorded = x.wrote(9, state.configured)
+  }
+  if (x.asked(10, config.publishes && job.name === 'web' && among<string>(job.task, 'start', 'stop'))) {
+    state.writing = x.wrote(11, job)
+    const assignment = job.task === 'start'
+      ? Assign$({
+          kind: 'Assign',
+          value: AttributeValue$({ exact: '1', parsed: valueOne, promotion: null, health: false }),
+        })
+      : Unset$({ kind: 'Unset' })
+    x.emit(UpdateAttribute$({
+      kind: 'UpdateAttribute',
+      id: 1,
+      update: AttributeUpdate$({ node: self, name: 'up', assignment, private: false, dampen: null }),
+    }))
+  } else {
+    end(x, job)
+  }
+}
+
+/** spec/cluster/models/settling.mu:57 */
+function onAttributeUpdated(x: PromptAgentsWork): void {
+  x.arm(exits, 1000)
+}
+
+/** spec/cluster/models/settling.mu:58 */
+function onExits(x: PromptAgentsWork): void {
+  const { state } = x
+  if (!x.asked(12, state.writing !== null)) return x.refuse(12) // no agent waits
+  const job = state.writing
+  if (job !== null) {
+    state.writing = x.wrote(13, null)
+    end(x, job)
+  } else {}
+}
+
+/** spec/cluster/models/settling.mu:67 */
+function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
+  const { state } = x
+  x.emit(ParametersCompared$({
+    kind: 'ParametersCompared',
+    job,
+    change: state.recorded === state.configured ? 'Same' : 'Restarting',
+  }))
+}
+
+/** spec/cluster/models/settling.mu:63 */
+function end(x: PromptAgentsWork, job: Job): void {
+  const { state } = x
   const code: number = job.task === 'monitor' && !has(state.active, job.name) ? 7 : 0
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
 
-/** spec/cluster/models/settling.mu:32 */
-function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
-  x.emit(ParametersCompared$({ kind: 'ParametersCompared', job, change: 'Same' }))
-}
-
 const settings: Settings<PromptAgentsConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'publishes', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    publishes: () => false,
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 25, column: 8, text: 'job.task == "start"' },
-  /* 1 */ { kind: 'assign', file, line: 25, column: 30, text: 'active := active + { job.name }', field: 'active' },
-  /* 2 */ { kind: 'if', file, line: 26, column: 8, text: 'job.task == "stop"' },
-  /* 3 */ { kind: 'assign', file, line: 26, column: 29, text: 'active := active - { job.name }', field: 'active' },
-  /* 4 */ { kind: 'if', file, line: 27, column: 8, text: 'job.task == "stop" and job.name == "web"' },
-  /* 5 */ { kind: 'assign', file, line: 27, column: 51, text: 'stops := stops + 1', field: 'stops' },
-  /* 6 */ { kind: 'if', file, line: 28, column: 8, text: 'isProbe(job)' },
-  /* 7 */ { kind: 'assign', file, line: 28, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 0 */ { kind: 'assign', file, line: 38, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 1 */ { kind: 'if', file, line: 40, column: 8, text: 'job.task == "start"' },
+  /* 2 */ { kind: 'assign', file, line: 40, column: 30, text: 'active := active + { job.name }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == "stop"' },
+  /* 4 */ { kind: 'assign', file, line: 42, column: 7, text: 'active := active - { job.name }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 43, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
+  /* 6 */ { kind: 'if', file, line: 45, column: 8, text: 'isProbe(job)' },
+  /* 7 */ { kind: 'assign', file, line: 45, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 8 */ { kind: 'if', file, line: 46, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
+  /* 9 */ { kind: 'assign', file, line: 47, column: 7, text: 'recorded := configured', field: 'recorded' },
+  /* 10 */ { kind: 'if', file, line: 49, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
+  /* 11 */ { kind: 'assign', file, line: 50, column: 7, text: 'writing := Some(job)', field: 'writing' },
+  /* 12 */ { kind: 'when', file, line: 59, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
+  /* 13 */ { kind: 'assign', file, line: 60, column: 5, text: 'writing := None', field: 'writing' },
 ]
 
 const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
   state: [
     { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
-    { name: 'stops', shape: { kind: 'int' }, durable: false },
+    { name: 'stops', shape: { kind: 'list', of: { kind: 'text' } }, durable: false },
     { name: 'probedBy', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'configured', shape: { kind: 'text' }, durable: false },
+    { name: 'recorded', shape: { kind: 'text' }, durable: false },
+    { name: 'writing', shape: { kind: 'option', of: JobShape }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<PromptAgentsState, Open<PromptAgentsState>>(before, write),
 }
 
-/** Agents that succeed at once. (spec/cluster/models/settling.mu:17) */
+/**
+ * Agents that succeed at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
+ * (spec/cluster/models/settling.mu:21)
+ */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
-  hears: Run | CompareParameters,
-  emits: Ended | ParametersCompared,
+  hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
+  emits: Ended | UpdateAttribute | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '4b4f57839d0412e84eacef2d9506cd3e50a2e69661278b38868151ec91272e97',
+  hash: 'ff4e1d36a56b0623a1d23aac57c59c08f04add348f8c1fc9bcf1ca68bb87a6ba',
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [],
+  timers: [{ kind: 'record', name: 'exits', tag: true, fields: [] }],
   receives: [],
-  hears: [RunShape, CompareParametersShape],
+  hears: [ReconfiguredShape, RunShape, AttributeUpdatedShape, CompareParametersShape],
   sends: [],
-  emits: [EndedShape, ParametersComparedShape],
+  emits: [EndedShape, UpdateAttributeShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

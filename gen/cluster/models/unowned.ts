@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '357a2452d2b8657cab0bb9507ab9d5ea113c08bfba5d58542426f74213fcce2f',
+  hash: '51e1a0a720bb2429f05b656b84df5e35fc2efbbb8f5bb127425dab43b27677b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

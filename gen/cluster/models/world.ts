@@ -104,7 +104,7 @@ export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
- * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off.
+ * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
  * (spec/cluster/models/world.mu:33)
  */
 export type Wish =
@@ -122,11 +122,12 @@ export type Wish =
   | 'Grant'
   | 'Lease'
   | 'Revoke'
+  | 'FenceFirst'
 
-/** spec/cluster/models/world.mu:48 */
+/** spec/cluster/models/world.mu:49 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:263) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:264) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -162,6 +163,7 @@ export const WishShape: EnumShape = {
     { name: 'Grant', fields: [] },
     { name: 'Lease', fields: [] },
     { name: 'Revoke', fields: [] },
+    { name: 'FenceFirst', fields: [] },
   ],
 }
 
@@ -209,6 +211,7 @@ const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refr
 const CleanUp$ = maker<Order>('kind', 'cleanup')
 const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
+const Fence$ = maker<Order>('kind', 'node', 'action')
 
 export const web: Role = Role$({ resource: 'web', promoted: false })
 
@@ -227,7 +230,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:258) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:259) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -278,20 +281,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:56 */
+/** spec/cluster/models/world.mu:57 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/cluster/models/world.mu:57 */
+/** spec/cluster/models/world.mu:58 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/cluster/models/world.mu:61 */
+/** spec/cluster/models/world.mu:62 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -306,9 +309,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 62, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 63, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -321,7 +324,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:51) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:52) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -330,7 +333,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '84e29124071221ded026862d506060bf278c20fc628fdb1dfc9bdb636da7e479',
+  hash: '4c4b1fc451865b63e9a5760b3e14b8027d9d089b9355102c8f1111af6dc8180e',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -449,7 +452,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:126 */
+/** spec/cluster/models/world.mu:127 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(13, boots !== state.boot)) return x.refuse(13) // only the daemon has restarted
@@ -464,7 +467,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/cluster/models/world.mu:138 */
+/** spec/cluster/models/world.mu:139 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(21, state.active)) {
@@ -472,13 +475,13 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:141 */
+/** spec/cluster/models/world.mu:142 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(22, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:142 */
+/** spec/cluster/models/world.mu:143 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { config, state } = x
   if (x.asked(23, job.name === 'address')) {
@@ -512,26 +515,26 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:187 */
+/** spec/cluster/models/world.mu:188 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(34, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:188 */
+/** spec/cluster/models/world.mu:189 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(35, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:190) */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:191) */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
   state.configured = x.wrote(36, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(37, state.configured)
 }
 
-/** spec/cluster/models/world.mu:196 */
+/** spec/cluster/models/world.mu:197 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -541,12 +544,12 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:202 */
+/** spec/cluster/models/world.mu:203 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:203 */
+/** spec/cluster/models/world.mu:204 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(38, state.doing !== null)) return x.refuse(38) // it does nothing
@@ -554,13 +557,13 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:240 */
+/** spec/cluster/models/world.mu:241 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(40, true)
 }
 
-/** spec/cluster/models/world.mu:241 */
+/** spec/cluster/models/world.mu:242 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(41, state.active)) return x.refuse(41) // it does not run
@@ -570,7 +573,7 @@ function onDie(x: TrialsWork): void {
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:248 */
+/** spec/cluster/models/world.mu:249 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(44, state.died)) return x.refuse(44) // it has not died, or the cluster has recovered it
@@ -580,7 +583,7 @@ function onRecover(x: TrialsWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:169 */
+/** spec/cluster/models/world.mu:170 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
@@ -600,7 +603,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:181) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:182) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -614,7 +617,7 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:208 */
+/** spec/cluster/models/world.mu:209 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -631,7 +634,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '221:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '222:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -642,7 +645,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:228 */
+/** spec/cluster/models/world.mu:229 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -661,7 +664,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:195) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:196) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -687,54 +690,54 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 170, column: 8, text: 'job.task in { "start", "stop" }' },
-  /* 1 */ { kind: 'assign', file, line: 171, column: 7, text: 'address := job.task == "start"', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 182, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 209, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 210, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 211, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 214, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 215, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 220, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 221, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 222, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'assign', file, line: 236, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 12 */ { kind: 'assign', file, line: 237, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 13 */ { kind: 'when', file, line: 127, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 14 */ { kind: 'assign', file, line: 128, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 15 */ { kind: 'assign', file, line: 129, column: 5, text: 'active := false', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 130, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 17 */ { kind: 'assign', file, line: 131, column: 5, text: 'address := false', field: 'address' },
-  /* 18 */ { kind: 'assign', file, line: 132, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 19 */ { kind: 'assign', file, line: 133, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 20 */ { kind: 'when', file, line: 134, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 21 */ { kind: 'if', file, line: 139, column: 8, text: 'active' },
-  /* 22 */ { kind: 'assign', file, line: 141, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 23 */ { kind: 'if', file, line: 143, column: 8, text: 'job.name == "address"' },
-  /* 24 */ { kind: 'if', file, line: 147, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 25 */ { kind: 'when', file, line: 150, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 26 */ { kind: 'if', file, line: 153, column: 25, text: 'other.interval > 0 and job.task in { "stop", "demote" } and config.prompt' },
-  /* 27 */ { kind: 'if', file, line: 155, column: 17, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 28 */ { kind: 'assign', file, line: 161, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 29 */ { kind: 'if', file, line: 162, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 30 */ { kind: 'assign', file, line: 162, column: 50, text: 'definition := planned', field: 'definition' },
-  /* 31 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task != "monitor"' },
-  /* 32 */ { kind: 'assign', file, line: 164, column: 7, text: 'died := false', field: 'died' },
-  /* 33 */ { kind: 'assign', file, line: 165, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 34 */ { kind: 'assign', file, line: 187, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 35 */ { kind: 'assign', file, line: 188, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 36 */ { kind: 'assign', file, line: 191, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 37 */ { kind: 'assign', file, line: 192, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 38 */ { kind: 'when', file, line: 204, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 39 */ { kind: 'assign', file, line: 205, column: 5, text: 'fails := true', field: 'fails' },
-  /* 40 */ { kind: 'assign', file, line: 240, column: 13, text: 'fails := true', field: 'fails' },
-  /* 41 */ { kind: 'when', file, line: 242, column: 10, text: 'active', reason: 'it does not run' },
-  /* 42 */ { kind: 'assign', file, line: 244, column: 5, text: 'died := true', field: 'died' },
-  /* 43 */ { kind: 'assign', file, line: 245, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 44 */ { kind: 'when', file, line: 249, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 45 */ { kind: 'assign', file, line: 250, column: 5, text: 'died := false', field: 'died' },
-  /* 46 */ { kind: 'assign', file, line: 251, column: 5, text: 'active := true', field: 'active' },
-  /* 47 */ { kind: 'assign', file, line: 252, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 171, column: 8, text: 'job.task in { "start", "stop" }' },
+  /* 1 */ { kind: 'assign', file, line: 172, column: 7, text: 'address := job.task == "start"', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 183, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 210, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 212, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 215, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 216, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 221, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 222, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 223, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'assign', file, line: 237, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 12 */ { kind: 'assign', file, line: 238, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 13 */ { kind: 'when', file, line: 128, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 14 */ { kind: 'assign', file, line: 129, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 15 */ { kind: 'assign', file, line: 130, column: 5, text: 'active := false', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 131, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 17 */ { kind: 'assign', file, line: 132, column: 5, text: 'address := false', field: 'address' },
+  /* 18 */ { kind: 'assign', file, line: 133, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 19 */ { kind: 'assign', file, line: 134, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 20 */ { kind: 'when', file, line: 135, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 21 */ { kind: 'if', file, line: 140, column: 8, text: 'active' },
+  /* 22 */ { kind: 'assign', file, line: 142, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 23 */ { kind: 'if', file, line: 144, column: 8, text: 'job.name == "address"' },
+  /* 24 */ { kind: 'if', file, line: 148, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 25 */ { kind: 'when', file, line: 151, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 26 */ { kind: 'if', file, line: 154, column: 25, text: 'other.interval > 0 and job.task in { "stop", "demote" } and config.prompt' },
+  /* 27 */ { kind: 'if', file, line: 156, column: 17, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 28 */ { kind: 'assign', file, line: 162, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 29 */ { kind: 'if', file, line: 163, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 30 */ { kind: 'assign', file, line: 163, column: 50, text: 'definition := planned', field: 'definition' },
+  /* 31 */ { kind: 'if', file, line: 164, column: 8, text: 'job.task != "monitor"' },
+  /* 32 */ { kind: 'assign', file, line: 165, column: 7, text: 'died := false', field: 'died' },
+  /* 33 */ { kind: 'assign', file, line: 166, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 34 */ { kind: 'assign', file, line: 188, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 35 */ { kind: 'assign', file, line: 189, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 36 */ { kind: 'assign', file, line: 192, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 37 */ { kind: 'assign', file, line: 193, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 38 */ { kind: 'when', file, line: 205, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 39 */ { kind: 'assign', file, line: 206, column: 5, text: 'fails := true', field: 'fails' },
+  /* 40 */ { kind: 'assign', file, line: 241, column: 13, text: 'fails := true', field: 'fails' },
+  /* 41 */ { kind: 'when', file, line: 243, column: 10, text: 'active', reason: 'it does not run' },
+  /* 42 */ { kind: 'assign', file, line: 245, column: 5, text: 'died := true', field: 'died' },
+  /* 43 */ { kind: 'assign', file, line: 246, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 44 */ { kind: 'when', file, line: 250, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 45 */ { kind: 'assign', file, line: 251, column: 5, text: 'died := false', field: 'died' },
+  /* 46 */ { kind: 'assign', file, line: 252, column: 5, text: 'active := true', field: 'active' },
+  /* 47 */ { kind: 'assign', file, line: 253, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -760,7 +763,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:86)
+ * resource never ends. (spec/cluster/models/world.mu:87)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
@@ -770,7 +773,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: 'fc4638452f565adc137d11805d68e3569d42bd14f510547655d1473563616dbd',
+  hash: 'ee0089c11233ac911e2ffd44abef127253c93945bec8b09b8848dea8c28528d6',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -847,7 +850,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:276 */
+/** spec/cluster/models/world.mu:277 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -916,6 +919,8 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
       id,
       order: LeaseTicket$({ kind: 'LeaseTicket', ticket: 'shop', validFor: 10000, standby: false }),
     }))
+  } else if (wish === 'FenceFirst') {
+    x.emit(Ask$({ kind: 'Ask', id, order: Fence$({ kind: 'Fence', node: 1, action: 'reboot' }) }))
   } else {
     x.emit(Ask$({
       kind: 'Ask',
@@ -925,18 +930,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:304 */
+/** spec/cluster/models/world.mu:306 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '305:66'), '305:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '307:66'), '307:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:301 */
+/** spec/cluster/models/world.mu:303 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -946,9 +951,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:300) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:302) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '300:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '302:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -962,9 +967,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 277, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 305, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 305, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 278, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 307, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 307, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -979,13 +984,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:266)
+ * (spec/cluster/models/world.mu:267)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '2a5930f81405b851bd10482050e827e6842d972270f64bf7f2fd11b428bbdb0a',
+  hash: '31198dd040585a7d24fe1cd870e5eea5d878205974d2001d203b567b2f412ada',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1039,7 +1044,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:316 */
+/** spec/cluster/models/world.mu:318 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1048,13 +1053,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:319 */
+/** spec/cluster/models/world.mu:321 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:320 */
+/** spec/cluster/models/world.mu:322 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1066,9 +1071,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 317, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 319, column: 49, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 320, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 319, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 321, column: 49, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 322, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1080,12 +1085,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:312 */
+/** spec/cluster/models/world.mu:314 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '1ea31d3f22d7db702e824dbe2c1c0adf4a650f5871b89b035e627138518e0b54',
+  hash: 'afb9307ecee0374a8ec11fa7524a0828265f8ece9dbfd2f7f8f628909e14b7c9',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

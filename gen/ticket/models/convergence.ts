@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '4223820bf990addad11c4c0b07e31c0a1ef0e8c344542e269cc2e56ed37708d2',
+  hash: '691cac38356376c9b72ce1168b831f65704f782fb10c882f54cbe632e838b3c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '1ac2dcb383222092ea2feb03371e9a75ae7c701bffec79718867658e9c73b9cf',
+  hash: 'ab9223e65ba8a54896d69f6c27a3ed7701cc2c5aae7227b9082116b28087441d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -7,6 +7,7 @@ use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor,
 use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, withNodeHistory
 use cluster/progress: indexOf
+use cluster/restarts: changesPromotionScores, hostsWithChanges, restartsUnderWay
 use cluster/steps: withHostsRemapped, runScheduler
 use cluster/cleanup: CleanupRequest, afterCleanup, inactiveAndManagedAgain, resourcesOf, withStoppedInDoubt
 use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged, FencingOrdered
@@ -80,9 +81,16 @@ part of Controller {
 
   on AttributesChanged(written) {
     when written != attributes else "nothing has changed"
+    let before = attributes
     attributes := written
+    when phase == Acting else "the first transition on this ring will use them"
+    let completing =
+      if changesPromotionScores(before, written) then {}
+      else if aborted then restarting
+      else restartsUnderWay(steps, hostsWithChanges(replica.cluster, before, written))
     abortTransition("the transient attributes have changed")
-    if phase == Acting { afterEvent() }
+    restarting := completing
+    afterEvent()
   }
 
   on Reconfigured(cluster, changed) {

@@ -29,7 +29,10 @@ use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNe
 part of Controller {
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
   /// at the call, and is not stored.
-  routine abortTransition(reason: text) { aborted := true }
+  routine abortTransition(reason: text) {
+    aborted := true
+    restarting := {}
+  }
 
   /// Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
   routine afterEvent() {
@@ -124,7 +127,7 @@ part of Controller {
   fn unblockedLasting(): set<int> =
     {
       id
-      for id in unabortableSteps
+      for id in unabortableSteps + restarting
       where id in steps and not steps[id].begun and no other in steps[id].after: other in steps
     }
 
@@ -145,7 +148,7 @@ part of Controller {
     for h in [h for h in indices(cib.nodes) where isOnline(cib.nodes[h])] {
       let comparisons = comparisonsDue(hostHistory(h))
       for job in if comparisons != [] then comparisons
-      else ownProbesDue(hostHistory(h), cib, underDeadman(cib)) { beginOperation(h, job, None) }
+      else ownProbesDue(h, cib, underDeadman(cib)) { beginOperation(h, job, None) }
     }
   }
 
@@ -179,11 +182,15 @@ part of Controller {
     let cluster = withTransientAttributes(replica.cluster, attributes)
     let away = toSet(values(cluster.hosts & inGracePeriod))
     let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
-    aborted := false
     let assumed = assumingPromoted(cib)
     let transition = scheduleWithoutDeadlock(if urgent then assumingActive(assumed) else assumed)
     let all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-    steps := if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    let next = if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    when not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction
+      else "nothing is urgent, so the aborted transition keeps its notifications"
+    aborted := false
+    restarting := {}
+    steps := next
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
     let count = size(steps)

@@ -12,7 +12,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/outcomes: nodeHistoryOf, runs, valueOne
 use cluster/replication: Replicator
-use cluster/models/cibs: bare, frozen, promotable, sized
+use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
 use cluster/models/world: FragileDisk, Trials
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, LoseToken, Part, Mend, working
 
@@ -189,4 +189,12 @@ model ScoreNotified {
   always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
   sometimes promotes: exists n in members: n.Trials.promoted
   expect holds, distinct 36
+}
+
+/// The same at a site without the ticket for the promoted role, where the controller looks for urgent steps after every abort.
+model ScoreNotifiedWithoutTicket of ScoreNotified {
+  nodes members { Controller { initial: unscored(promotionTicketed(sized(1), true)) } }
+  always toldOfStart: forall n in members: n.idle and n.Trials.active implies n.notified
+  sometimes promotes: exists n in members: n.idle and n.Trials.active
+  expect holds, distinct 27
 }

@@ -150,8 +150,8 @@ fn unpromoted(given: Cluster): Cluster {
 }
 
 /// `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
-fn promotionTicketed(given: Cluster): Cluster {
-  var cluster = promotable(given, false)
+fn promotionTicketed(given: Cluster, notify: bool): Cluster {
+  var cluster = promotable(given, notify)
   cluster.cib.constraints := [RscTicket(Ticket(ticket: "shop", resource: 0, role: 4, loss: "fence"))]
   return cluster
 }

@@ -19,7 +19,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 1_801
+  expect holds, distinct 1_804
 }
 
 /// The stop after a lost ticket does not wait for an unrelated action.
@@ -34,7 +34,7 @@ model LeaseBesideStuck of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 326
+  expect holds, distinct 324
 }
 
 /// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
@@ -56,9 +56,9 @@ model LeaseDeadman of LeaseBesideStuck {
 model LeaseFailedDemotion of ClusterGuarantees {
   nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: promotionTicketed(sized(1)) },
+    Controller { initial: promotionTicketed(sized(1), false) },
     Trials { broken: { "demote" } },
-    Console { base: unpromoted(promotionTicketed(sized(1))) }
+    Console { base: unpromoted(promotionTicketed(sized(1), false)) }
   }
   world {
     gone after DaemonExited
@@ -84,7 +84,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   }
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
-  expect holds, distinct 16_815
+  expect holds, distinct 16_405
 }
 
 /// A grant is not restored from disk.
@@ -122,7 +122,7 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 58_002
+  expect holds, distinct 57_865
 }
 
 /// The only daemon of a site restarts while another node is absent. The stop for the ticket does not wait for the startup timeout.

@@ -1,23 +1,47 @@
 /// The fencing of a satellite that comes back too late.
 
 use cluster/properties: ActiveOnce, FencedIsOff
-use cluster/fencer: FenceAgentResult
+use cluster/fencer: CallFenceAgent, FenceAgentResult
 use cluster/models/abstract-ring: DaemonExited, Carry, Ordered
+use cluster/models/world: Command, OperatorRequest
 use cluster/models/remote: RemoteRules
 use cluster/models/remote-world: OnSatellite, Isolate, Reconnect
 
 monitor DeviceSuccess {
   state {
     reported: bool = false
+    calls: int = 0
+  }
+  on CallFenceAgent(device, action) at node {
+    if device == "switch" and action == "reboot" { calls := calls + 1 }
   }
   on FenceAgentResult(done) at node { reported := reported or done }
 }
 
-/// The satellite reconnects during the device call, and is then switched off. Its repeated fencing has no grace period.
+/// The satellite reconnects at any point of its fencing. One call of the device suffices.
+model RemoteFencedOnce of RemoteRules {
+  nodes members { RoomPort { slow: true } }
+  world {
+    gone after DaemonExited
+    schedule {
+      run Isolate at 1
+      run Reconnect at 1
+    }
+  }
+  within tenures: forall m in members: m.serial <= 6
+  monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess
+  always fencedOnce: DeviceSuccess.calls <= 1
+  sometimes returns: exists m in members: 1 in m.turnedAway
+  expect holds, distinct 9_127
+}
+
+/// An operator fences the satellite, which reconnects during the device call, and is then switched off. Its repeated fencing has no
+/// grace period.
 model RemoteFencedAgain of RemoteRules {
   nodes members { RoomPort { slow: true } }
   world {
     gone after DaemonExited
+    operator Command(wish in { FenceFirst }) at 3 <= 1
     schedule {
       run Isolate at 1
       run Reconnect at 1
@@ -30,5 +54,5 @@ model RemoteFencedAgain of RemoteRules {
     (DeviceSuccess.reported and exists m in members: 1 in m.timed)
       implies size(inFlight(Carry)) + size(inFlight(Ordered)) > 0
   sometimes repeated: DeviceSuccess.reported and exists m in members: 1 in m.timed
-  expect holds, distinct 14_372
+  expect holds, distinct 279_333
 }

@@ -58,7 +58,7 @@ model RemoteLoss of RemoteRules {
     operator Reconnect at satellite <= 1
   }
   sometimes moves: exists m in members: m.Trials.active
-  expect holds, distinct 29_145
+  expect holds, distinct 18_941
 }
 
 /// The satellite is unreachable when a member dies. That member's resource is banned from the satellite.
@@ -122,8 +122,18 @@ model RemoteReturns of RemoteRules {
     operator Isolate at satellite <= 1
   }
   within tenures: forall m in members: m.serial <= 5
+  sometimes back: OnSatellite.shot and forall m in members: m.Controller.idle and 1 in m.Controller.online
+  expect holds, distinct 2_996
+}
+
+/// The same for an operator's request, during which the cluster accepts the satellite again.
+model RemoteReturnsAfterOrder of RemoteReturns {
+  world {
+    operator Isolate at satellite <= 0
+    operator Command(wish in { FenceFirst }) at 3 <= 1
+  }
   sometimes back: OnSatellite.starts == 2
-  expect holds, distinct 3_097
+  expect holds, distinct 7_635
 }
 
 /// The satellite's daemon is killed and restarts.
@@ -136,5 +146,5 @@ model RemoteRestarts of RemoteRules {
   within tenures: forall m in members: m.serial <= 3
   sometimes found:
     not OnSatellite.stopped and not OnSatellite.shot and forall m in members: m.serial == 3 and m.Controller.idle
-  expect holds, distinct 182_143
+  expect holds, distinct 125_061
 }

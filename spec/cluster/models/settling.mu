@@ -1,38 +1,75 @@
 /// Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents never fail.
 
-use policy/cib: Order, Ticket
+use policy/cib: Location, Order, Ticket
+use policy/scores: infinity
+use policy/values: Rule
+use cluster/attribute-values: Assignment, AttributeUpdate, AttributeValue
+use cluster/attributes: Attributes, AttributeUpdated, UpdateAttribute
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, RunAgent
-use cluster/outcomes: AgentResult, isProbe
+use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompared, Reconfigured, RunAgent
+use cluster/outcomes: AgentResult, Job, isAdoptingProbe, isProbe, valueOne
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms
-use cluster/models/cibs: set, sized, value, withResourceOption
-use cluster/models/world: Command, Console, FragileDisk, OperatorRequest
+use cluster/models/cibs: redefined, set, sized, value, withResourceOption
+use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
 
-/// Agents that succeed at once.
+/// Agents that succeed at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
 machine PromptAgents {
+  config {
+    publishes: bool = false
+  }
   state {
     active: set<text> = {}
-    /// How often `web` has been stopped, and the agents that have probed a resource here.
-    stops: int = 0
+    /// The resources that have been stopped, in order, and the agents that have probed a resource here.
+    stops: list<text> = []
     probedBy: set<text> = {}
+    /// The labels of the parameters of `web` in the CIB, and in the record of its call.
+    configured: text = ""
+    recorded: text = ""
+    /// The operation that waits for the answer to its write of the attribute.
+    writing: Job? = None
   }
+  timer exits = 1s
+
+  on Reconfigured(cluster) { configured := labelIn(cluster) }
   on RunAgent(job) {
     if job.task == "start" { active := active + { job.name } }
-    if job.task == "stop" { active := active - { job.name } }
-    if job.task == "stop" and job.name == "web" { stops := stops + 1 }
+    if job.task == "stop" {
+      active := active - { job.name }
+      stops := append(stops, job.name)
+    }
     if isProbe(job) { probedBy := probedBy + { job.type } }
+    if job.name == "web" and (job.task == "start" or isAdoptingProbe(job)) {
+      recorded := configured
+    }
+    if config.publishes and job.name == "web" and job.task in { "start", "stop" } {
+      writing := Some(job)
+      let assignment = if job.task == "start" then Assign(AttributeValue(exact: "1", parsed: valueOne)) else Unset
+      emit UpdateAttribute(id: 1, update: AttributeUpdate(node: self, name: "up", assignment: assignment))
+    } else {
+      end(job)
+    }
+  }
+  on AttributeUpdated { arm exits }
+  on exits {
+    when writing is Some(job) else "no agent waits"
+    writing := None
+    end(job)
+  }
+  routine end(job: Job) {
     let code = if job.task == "monitor" and job.name not in active then 7 else 0
     emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
   }
-  on CompareParameters(job) { emit ParametersCompared(job, change: Same) }
+  on CompareParameters(job) {
+    emit ParametersCompared(job, change: if recorded == configured then Same else Restarting)
+  }
 }
 
-stack PromptNode = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor,
+stack PromptNode = RoomPort, FragileDisk, Replicator, Leases, Attributes, FenceScheduler, Fencer, Controller, Executor,
   PromptAgents, Console
 
 fn startOrder(first: int, next: int): Order =
@@ -86,8 +123,8 @@ model RevokeBesideRestart {
     operator Command(wish in { Revoke }) at 1 <= 1
   }
   begins idle: forall n in members: n.up and n.idle
-  always comesToRest: forall n in members: n.stops <= 3
-  sometimes confirmed: get(1.vacant, "shop") == Some(true) and exists n in members: n.stops > 0
+  always comesToRest: forall n in members: size(n.stops) <= 3
+  sometimes confirmed: get(1.vacant, "shop") == Some(true) and exists n in members: n.stops != []
   expect holds, distinct 53
 }
 
@@ -111,4 +148,62 @@ model NewAgentProbed {
     (exists n in members: n.PromptAgents.active != {}) implies forall n in members: "Other" in n.probedBy
   sometimes starts: exists n in members: n.PromptAgents.active != {}
   expect holds, distinct 146
+}
+
+/// `address` may run only where the attribute `up` is set.
+fn needingAttribute(inout given: Cluster) {
+  given.cib.resources := append(given.cib.resources, given.cib.resources[0] with { name: "address" })
+  let rule: Rule = Attribute(name: "up", test: Undefined, than: valueOne, as: Text)
+  let location = Location(
+    name: "up",
+    resource: 1,
+    role: 0,
+    rule: rule,
+    score: -infinity,
+    attribute: None,
+    discovery: "always"
+  )
+  given.cib.constraints := [RscLocation(location)]
+}
+
+/// A resource restarts for new parameters. Another one, which needs its attribute, keeps running.
+model RestartKeepsAttribute {
+  nodes members: 1 of PromptNode {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: needingAttribute(sized(1)) },
+    PromptAgents { publishes: true },
+    Console { base: needingAttribute(sized(1)) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream
+    timers early <= 0
+    operator Command(wish in { Redefine }) at 1 <= 1
+  }
+  begins idle: 1.idle and 1.PromptAgents.active == { "web", "address" }
+  always undisturbed: "address" not in toSet(1.stops)
+  sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.PromptAgents.active
+  expect holds, distinct 20
+}
+
+/// An operator changes parameters in maintenance mode, restarts the resource by hand, refreshes it, and ends the maintenance.
+model RefreshedAfterRestartByHand {
+  nodes members: 1 of PromptNode {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: sized(1) },
+    Console { base: redefined(sized(1), "a") }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream
+    timers early <= 0
+    operator Command(wish in { RedefineInMaintenance, Cleanup, Resume }) at 1 <= 3
+  }
+  begins idle: 1.idle and 1.PromptAgents.active == { "web" }
+  within inOrder:
+    1.wishes == take([RedefineInMaintenance, Cleanup, Resume], size(1.wishes))
+      and size(1.wishes) <= size(1.acknowledged) + 1
+  always undisturbed: 1.wishes != [RedefineInMaintenance, Cleanup, Resume] or 1.stops == []
+  sometimes resumes: 1.idle and size(1.acknowledged) == 3
+  expect holds, distinct 83
 }

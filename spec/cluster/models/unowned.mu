@@ -63,5 +63,5 @@ model NotOwning {
   always followsTicket: 1.up and 1.idle implies 1.services == { if 1.grants == {} then "replica" else "web" }
   always eventually rests: 1.idle
   sometimes owns: "web" in 1.services
-  expect holds, distinct 8_115
+  expect holds, distinct 8_091
 }

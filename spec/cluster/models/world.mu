@@ -29,7 +29,7 @@ signal Fail
 signal Break
 
 /// A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
-/// first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off.
+/// first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
 type OperatorRequest as "Wish" =
   | Replace
   | Redefine
@@ -45,6 +45,7 @@ type OperatorRequest as "Wish" =
   | Grant
   | Lease
   | Revoke
+  | FenceFirst
 signal Command(wish: OperatorRequest)
 
 /// Stands in for `CibStore`. It can lose its contents, or its last write.
@@ -293,6 +294,7 @@ machine Console {
       Cleanup => emit SubmitRequest(id, order: CleanUp(CleanupRequest(resource: Some("web"), refresh: true)))
       Grant => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: true, standby: false))
       Lease => emit SubmitRequest(id, order: LeaseTicket(ticket: "shop", validFor: 10s, standby: false))
+      FenceFirst => emit SubmitRequest(id, order: Fence(node: 1, action: "reboot"))
       Revoke => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: false, standby: false))
     }
   }

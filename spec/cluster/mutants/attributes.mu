@@ -2,7 +2,8 @@
 
 use cluster/controller: Controller
 use cluster/attributes: Attributes
-use cluster/models/attributes: AttributeDampened, ScoreDuringReform, ScoreFenced, ScoreNotified, ScoreRestart
+use cluster/models/attributes: AttributeDampened, ScoreDuringReform, ScoreFenced, ScoreNotified,
+  ScoreNotifiedWithoutTicket, ScoreRestart
 use cluster/models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost,
   MigrationRedefined, MigrationRedefinedSourceLost, MigrationRedefinedUnseen, MigrationUnseen
 
@@ -60,6 +61,12 @@ mutant PrivateIsWritten of Attributes on AttributeDampened {
 /// An aborted transition drops its pending notifications.
 mutant AbortDropsNotifications of Controller on ScoreNotified {
   change `if aborted { fireUnabortable() }` to ``
+  caught by toldOfStart
+}
+
+/// An urgent transition without any action replaces the aborted one, and its notifications are lost.
+mutant UrgencyDropsNotifications of Controller on ScoreNotifiedWithoutTicket {
+  change `when not urgent or awaitingNodes or` to `when true or`
   caught by toldOfStart
 }
 

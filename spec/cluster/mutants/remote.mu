@@ -3,9 +3,10 @@
 use cluster/controller: Controller
 use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
-use cluster/models/remote-fencing: RemoteFencedAgain
+use cluster/models/remote-fencing: RemoteFencedAgain, RemoteFencedOnce
 use cluster/remote-nodes: RemoteNodes
-use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteReturns, RemoteUnrelated
+use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteReturnsAfterOrder,
+  RemoteUnrelated
 
 /// A satellite is fenced because its parent has died.
 mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
@@ -44,9 +45,15 @@ mutant RemoteKeepsParameters of RemoteExecutor on RemoteInFlight {
 }
 
 /// The answer of a slow device counts, although the satellite has booted and runs the resource again.
-mutant RemoteFencedLate of Fencer on RemoteReturns {
+mutant RemoteFencedLate of Fencer on RemoteReturnsAfterOrder {
   change `on Reappeared(node) { when node in keys(attempts)` to `on Reappeared(node) { when false`
   caught by once
+}
+
+/// A satellite is accepted while a device reboots it, so it is lost and fenced a second time.
+mutant AcceptsSatelliteBeingFenced of RemoteNodes on RemoteFencedOnce {
+  change `where satellite in beingFenced` to `where false`
+  caught by fencedOnce
 }
 
 /// A satellite exits without stopping its resources.

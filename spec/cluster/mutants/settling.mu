@@ -1,7 +1,7 @@
 /// Faults that keep the controller from coming to rest, or let it act before it knows a resource's state.
 
 use cluster/controller: Controller
-use cluster/models/settling: NewAgentProbed, RevokeBesideRestart
+use cluster/models/settling: NewAgentProbed, RefreshedAfterRestartByHand, RestartKeepsAttribute, RevokeBesideRestart
 
 /// A revocation waits for a graph without any stop, and each further transition restarts a healthy resource.
 mutant RevocationWaitsForRestarts of Controller on RevokeBesideRestart {
@@ -14,4 +14,16 @@ mutant RevocationWaitsForRestarts of Controller on RevokeBesideRestart {
 mutant OldAgentsHistoryTrusted of Controller on NewAgentProbed {
   change `for name in names { deleteHistory(h, name) }` to ``
   caught by probedFirst
+}
+
+/// The deletion of an attribute by a stop interrupts the restart, and the next transition stops what needs the attribute.
+mutant AttributeInterruptsRestart of Controller on RestartKeepsAttribute {
+  change `restarting := completing` to `restarting := {}`
+  caught by undisturbed
+}
+
+/// A refresh probes only with the parameters of the start, so a restart by hand goes unnoticed.
+mutant RefreshKeepsOldParameters of Controller on RefreshedAfterRestartByHand {
+  change `beginOperation(h, job, None)` to `beginOperation(h, if isProbe(job) then job with { expected: 7 } else job, None)`
+  caught by undisturbed
 }

@@ -31,7 +31,7 @@ export interface Change {
   readonly unmet?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
   /** For `--wait`: lists side effects that the operator may not have expected. */
   readonly warnings?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
-  /** For `--wait`: lists the actions that changed no placement, such as restarts. */
+  /** For `--wait`: lists the restarts that the command makes. The status does not show one within the second of the previous start. */
   readonly inPlace?: (before: ResourcesStatus, after: ResourcesStatus) => readonly PlacementChange[]
   /** The command is meant to fence, so `--wait` does not report fencing as unexpected. */
   readonly fences?: true
@@ -168,7 +168,7 @@ async function outcome(node: Ask, change: Change, { before, fencedSince }: Start
     const fenced = await fencedSince()
     const unmet = [...unexpected(fenced), ...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
     return {
-      changes: [...placementChanges(placements(before), placements(after)), ...(change.inPlace?.(before, after) ?? [])],
+      changes: [...placementChanges(placements(before), placements(after)), ...restarts(before, after, change)],
       fenced,
       unmet: [
         ...(after.quorate ? [] : ['this partition has no quorum']),
@@ -185,6 +185,22 @@ async function outcome(node: Ask, change: Change, { before, fencedSince }: Start
     const advice = lost ? '. If this node was fenced, --fence-history on another node shows that' : ''
     return { changes: [], fenced, unmet: [...unexpected(fenced), error.message + advice], warnings: [] }
   }
+}
+
+/** The instances that have kept their node and role, and have been started or promoted again, or that the command is known to restart. */
+function restarts(before: ResourcesStatus, after: ResourcesStatus, change: Change): readonly PlacementChange[] {
+  const earlier = new Map(before.resources.map(one => [one.name, one]))
+  const known = new Map(change.inPlace?.(before, after).map(one => [one.resource, one.nodes]))
+  return after.resources.flatMap(({ name, lastActions = [] }) => {
+    const was = earlier.get(name)
+    const again = lastActions.filter(({ node, operation, at }) => {
+      const previous = was?.lastActions?.find(one => one.node === node)
+      if (!previous || (previous.operation === operation && previous.at === at)) return false
+      return operation === 'start' || (operation === 'promote' && was?.promoted?.includes(node))
+    })
+    const nodes = [...new Set([...(known.get(name) ?? []), ...again.map(one => one.node)])]
+    return nodes.length === 0 ? [] : { what: 'Restart' as const, resource: name, nodes }
+  })
 }
 
 function newFailures(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {

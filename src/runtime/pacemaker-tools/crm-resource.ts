@@ -115,7 +115,8 @@ async function cleanUp(
   if (ms === null) throw new ToolError(exit.usage, `--interval: ${interval} is not a duration`)
   const only = operation !== undefined && !refresh && { operation, interval: ms }
   await target.cluster().ask({ do: 'resources-cleanup', resource, node, refresh, alone: 'force' in flags, ...only })
-  return `Cleaned up ${resource ?? 'all resources'} on ${node ?? 'all nodes'}\n`
+  const which = only ? `the failures of ${operation} with interval ${interval} of ` : ''
+  return `Cleaned up ${which}${resource ?? 'all resources'} on ${node ?? 'all nodes'}\n`
 }
 
 async function fail(resource: string, node: string | undefined, target: Target): Promise<string> {

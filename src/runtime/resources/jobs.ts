@@ -1,7 +1,7 @@
-import { foundActive } from '../../../gen/cluster/agent-calls.ts'
+import { foundActive, repeatsAsRecorded } from '../../../gen/cluster/agent-calls.ts'
 import { isUrgent } from '../../../gen/cluster/agent-order.ts'
 import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/messages.ts'
-import { cancelsMonitors, failed, type Job } from '../../../gen/cluster/outcomes.ts'
+import { cancelsMonitors, failed, isAdoptingProbe, type Job } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
@@ -92,15 +92,27 @@ export function jobRunner(
 
   async function run({ job, notice }: Run): Promise<void> {
     const old = unplanned.delete(key(job)) ? inherited?.probeOf(job) : undefined
+    if (old && isAdoptingProbe(job)) {
+      const { operation } = calls.callOf(job, notice)
+      const configured = { ...old, parameters: operation.parameters }
+      const ended = await throttle.run(configured, 0)
+      if (!repeatsAsRecorded(job, ended.status, ended.code)) return report(job, configured, ended)
+    }
     const { operation: called, delay } = old ? { operation: old, delay: 0 } : calls.callOf(job, notice)
     const omitNotice = stops === 'never settles' && notice?.planned === 'Local' && (await metadataOf(called)).settles
     const operation = omitNotice ? withoutNotice(called) : called
     inherited?.note(job, operation)
-    const { resource, interval } = operation
     const [ended, settling] = await Promise.all([
       job.task === 'expect' ? recordedOnly : throttle.run(operation, delay),
       stops === 'settles' && notice?.planned === 'Local' && metadataOf(operation).then(one => one.settles),
     ])
+    if (settling) sendSignal(rec({ kind: 'Settles', job }))
+    report(job, operation, ended)
+  }
+
+  /** Records and logs the result of an agent call, and passes it to the executor. */
+  function report(job: Job, operation: Operation, ended: ActionResult): void {
+    const { resource, interval } = operation
     const { status, code } = ended
     calls.ended(operation, ended)
     inherited?.note(job, operation, ended)
@@ -110,7 +122,6 @@ export function jobRunner(
       if (!degraded.delete(monitor)) degraded.add(monitor)
       log('resource', degradedText(job, ended))
     }
-    if (settling) sendSignal(rec({ kind: 'Settles', job }))
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
     if (failed(job, ending) && status !== statuses.cancelled) calls.failed(operation)
     const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, maxReasonLength) : ''

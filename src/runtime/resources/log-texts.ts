@@ -12,6 +12,7 @@ export function resultText(job: Job, { status, code: exit, reason }: ActionResul
   if (probed !== undefined) return `${name} ${probed}`
   const why = reason === undefined ? '' : `: ${reason}`
   if (task === 'monitor' && code === codes.notRunning) return `${name} does not run any more${why}`
+  if (task === 'monitor' && code in rolesFound) return `the monitor of ${name} found it ${rolesFound[code]}${why}`
   const result = code === expected ? 'done' : `failed with ${codeText(exit)}${why}`
   return `${task === 'settle' ? 'settling stop' : task} of ${name} ${result}`
 }
@@ -41,8 +42,13 @@ export function degradedText({ name }: Job, { code, reason }: ActionResult): str
 export function failureText({ task, status, code }: Pick<Outcome, 'task' | 'status' | 'code'>): string {
   if (status === statuses.timedOut) return `${task} timed out`
   if (code === 5) return `${task} failed with 5 (not installed)`
-  return task === 'monitor' && code === 7 ? 'monitor found it stopped' : `${task} failed with ${code}`
+  return task === 'monitor' && code in rolesFound
+    ? `monitor found it ${rolesFound[code]}`
+    : `${task} failed with ${code}`
 }
+
+/** What an exit code means if a monitor has expected another one. */
+const rolesFound: Readonly<Record<number, string>> = { 0: 'running, unpromoted', 7: 'stopped', 8: 'promoted' }
 
 /** Why a node is to be fenced, as far as its own entry in the CIB shows. */
 export function fencingCause({ peer }: NodeEntry): string {

@@ -4,6 +4,7 @@ import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
+import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
 import { grouped, lineage, resourceAt } from '../../policy/lookup.ts'
 import { statuses } from './agents/operation.ts'
@@ -24,6 +25,10 @@ export interface ResourceStatus {
   readonly promoted?: readonly string[]
   /** The nodes in `on` on which it has failed and is not recovered yet. */
   readonly failedOn?: readonly string[]
+  /** A failure has blocked it: the cluster does nothing about it until a cleanup. */
+  readonly blocked?: true
+  /** The last completed action on each node in `on`. */
+  readonly lastActions?: readonly LastAction[]
   /** `target-role` is Stopped. */
   readonly disabled?: true
   /** Also set in maintenance. */
@@ -41,6 +46,13 @@ export interface ResourceStatus {
   /** A sentence for each node on which it has failed. */
   readonly failures: readonly string[]
   readonly failedOperations?: readonly FailedOperation[]
+}
+
+export interface LastAction {
+  readonly node: string
+  readonly operation: string
+  /** In ISO 8601, to the second. A migration has no time. */
+  readonly at: string | null
 }
 
 /** The failures of one operation on one node. */
@@ -70,6 +82,8 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
   const counted = new Set(nodes.flatMap(node => node.failures.items.map(one => one.name)))
   const inMaintenance = hosts.filter(one => one.maintenance).map(one => one.name)
   const traits = traitsIn(cib)
+  let blockedNames: ReadonlySet<string> | undefined
+  const blocked = (): ReadonlySet<string> => (blockedNames ??= blockedIn(cib))
   const root = configurationOf(cluster)?.document.root
   const manual = grouped((root ? manualConstraints(root) : []).map(one => [one.attributes.rsc, one] as const))
   const removed = [...histories].flatMap(([name, all]) =>
@@ -87,6 +101,11 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
       ...known,
       ...(on.some(node => inMaintenance.includes(node)) && { unmanaged: true, maintenance: true }),
       on,
+      ...(active.some(one => isFailed(one.history)) && blocked().has(name) && { blocked: true }),
+      ...unlessEmpty(
+        'lastActions',
+        active.flatMap(one => lastActionOn(one.node, one.history)),
+      ),
       ...unlessEmpty(
         'promoted',
         mine.filter(one => isPromoted(one.history)).map(one => one.node),
@@ -110,6 +129,16 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
       ...unlessEmpty('failedOperations', hasFailed ? nodes.flatMap(node => failedOperations(name, node)) : []),
     }
   })
+}
+
+function blockedIn(cib: Cib): ReadonlySet<string> {
+  const { resources } = unpackHistory(unpackConfiguration(cib))
+  return new Set(resources.items.flatMap(one => (one.blocked && one.failed ? one.name : [])))
+}
+
+function lastActionOn(node: string, { outcomes }: History): LastAction[] {
+  const last = lastAction(outcomes)
+  return last ? [{ node, operation: last.task, at: timeText(last.changed) }] : []
 }
 
 function unlessEmpty<K extends string, T>(key: K, items: readonly T[]): Partial<Record<K, readonly T[]>> {

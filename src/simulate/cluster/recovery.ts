@@ -23,8 +23,10 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
   const idle = busy.length === 0 && !(sites.length === world.sites.length && operator.waiting())
   if (!idle && !overdue) return false
   const { booth } = world.setup
-  // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it.
-  const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && oracle.stateLost('node'))
+  // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it. A quorum that has not seen
+  // the grant starts a member without it.
+  const cibLost = oracle.stateLost('node') || !world.sites.every(oracle.quorumsIntersect)
+  const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && cibLost)
   const wanted = expectedCounts(world, sites, operator.granted() && !grantLost)
   // The monitor no longer counts an excused holder, so after an excused overlap it gets only the roles whose true count is wrong.
   const monitored = oracle.excused() > 0 ? wanted.filter(one => one.found !== one.count) : wanted
