@@ -1,6 +1,7 @@
 import type { Host } from '../../lab/hosts/host.ts'
 import { type Configuration, monitor, primitive } from '../services/cib.ts'
 import { type Compared, compared, type Scenario } from '../services/scenario.ts'
+import { withTools } from './replicated.ts'
 
 /** Pacemaker's Dummy can migrate and reload, and writes each call to a file. Both stacks must call it alike. */
 export function migrationAndReload(): Compared {
@@ -43,6 +44,16 @@ function scenarioOf(record: Map<string, string>): Scenario {
       await step('reload', configuration(2, { fake: 'new' }), 'op2 reload-agent')
       await step('restart', configuration(2, { fake: 'new', state: '/run/witness/other' }), 'op2 start')
       await c.active('other', c.host(2))
+      // The operator says by a refresh that `extra` has been applied by hand, so the resource migrates instead of restarting.
+      const byHand = { fake: 'new', state: '/run/witness/other', extra: 'applied' }
+      const next = configuration(2, byHand)
+      await c.replace({ ...next, options: { ...next.options, 'maintenance-mode': 'true' } })
+      await c.idle()
+      await withTools(c, c.first, 'crm_resource --refresh -r vm && crm_resource --wait')
+      await c.idle()
+      await c.replace(next)
+      await c.idle()
+      await step('refresh', configuration(3, byHand), 'op3 migrate_from')
       return { fenced: [] }
     },
   }

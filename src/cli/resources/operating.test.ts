@@ -189,6 +189,14 @@ test('--wait exits 3 if the change is made and fails, or takes too long', async 
   await expect(waiting).rejects.toThrow('timed out after 0.001 s: waiting for web start on alpha')
 })
 
+test('--wait lists a restart for new parameters, and that of the dependents', async () => {
+  await typed('resources --enable site --wait')
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 5000 })
+  const { stdout } = await typed('resources --set address ip=10.0.0.2 --wait').finally(() => vi.useRealTimers())
+  expect(stdout).toMatch(/^ {2}\* Restart +address +on alpha\n {2}\* Restart +web +on alpha\ndone\n$/)
+  expect((await typed('resources --meta web priority=1 --wait')).stdout).toBe('done\n')
+})
+
 test('--wait and check --live report resources that run nowhere', async () => {
   const stranded = { status: 0, stderr: 'warning: web now runs nowhere (muster policy --why web)\n' }
   expect(await typed('resources --ban web --wait')).toMatchObject(stranded)

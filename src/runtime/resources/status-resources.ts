@@ -133,7 +133,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
 
 function blockedIn(cib: Cib): ReadonlySet<string> {
   const { resources } = unpackHistory(unpackConfiguration(cib))
-  return new Set(resources.items.flatMap(one => (one.blocked && one.failed ? one.name : [])))
+  return new Set(resources.items.flatMap(one => (one.blocked ? one.name : [])))
 }
 
 function lastActionOn(node: string, { outcomes }: History): LastAction[] {

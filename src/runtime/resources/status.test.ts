@@ -52,6 +52,7 @@ describe('a resource', () => {
       name: 'web',
       agent: 'ocf:muster:Trial',
       on: ['alpha'],
+      lastActions: [{ node: 'alpha', operation: 'start', at: '1970-01-01T00:01:00.000Z' }],
       doing: [],
       failures: [],
     })
@@ -63,6 +64,14 @@ describe('a resource', () => {
     const stopping = of('web', asOnline(alpha, withPendingOperation(runs, job('web', 'stop'))), beta)
     expect(stopping).toMatchObject({ on: ['alpha'], doing: ['stop on alpha'] })
     expect(of('web', asOnline(alpha, ending(runs, job('web', 'stop'))), beta)).toMatchObject({ on: [], doing: [] })
+  })
+  test('is blocked after a failed stop without fencing, but not after a failed monitor', () => {
+    const unfenced =
+      '<cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set>'
+    const { settings } = clusterIn(cib('').replace('<crm_config/>', `<crm_config>${unfenced}</crm_config>`)).cib
+    const blocked = (own: Own) => statusOf([asOnline(alpha, own), beta], { settings }).resources[0]?.blocked
+    expect(blocked(ending(runs, job('web', 'stop'), 1))).toBe(true)
+    expect(blocked(ending(runs, job('web', 'monitor', { interval: 1000 }), 1))).toBeUndefined()
   })
   test('that is not configured any more is shown as long as it runs', () => {
     const old = ending(emptyHistory, job('old', 'start'))

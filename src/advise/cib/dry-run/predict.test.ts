@@ -34,9 +34,13 @@ const cib = `<cib><configuration>
   </resources>
   <constraints><rsc_location id="l" rsc="guest" node="a2" score="10"/></constraints>
 </configuration></cib>`
-const setup = { sites: [{ conf, cib, switches: new Map() }], summary: 'three nodes' }
 
-async function play(faults: Fault[], predictor: Predict = predict): Promise<Run & { readonly log: string }> {
+async function play(
+  faults: Fault[],
+  predictor: Predict = predict,
+  given = cib,
+): Promise<Run & { readonly log: string }> {
+  const setup = { sites: [{ conf, cib: given, switches: new Map() }], summary: 'three nodes' }
   const lines: string[] = []
   const run = await runSchedule(drawTrial({ spec, setup, predict: predictor }, 1), faults, line => lines.push(line))
   return { ...run, log: lines.join('\n') }
@@ -103,4 +107,32 @@ test('an instance of a clone that has recovered from a failed migration is left 
   expect(violation).toBeUndefined()
   expect(log).toMatch(/migrate_to of worker failed.*\[worker is active\]/s)
   expect(log.slice(log.indexOf('disable'))).not.toMatch(/decided to (stop|restart|recover) worker/)
+})
+
+test('a dry run keeps permanent promotion scores through a restart', async () => {
+  const reversed = cib.replace('value="9"', 'value="1"')
+  const { violation, log } = await play([edit(10_000, 'reconfigure', 'db')], predict, reversed)
+  expect(violation).toBeUndefined()
+  expect(log).toContain('predicts: Restart db on a1 a2 a3\n')
+})
+
+test('a dry run only warns of a move that waits for the next event', async () => {
+  const resources = ['base', 'app', 'other'].map(
+    id => `<primitive id="${id}" class="ocf" provider="test" type="Service"/>`,
+  )
+  const ordered = cib
+    .replace(/<primitive id="guest".*<\/resources>/s, `${resources.join('')}</resources>`)
+    .replace(/<rsc_location[^>]*>/, '<rsc_order id="o" first="base" then="app"/>')
+  let prediction: unknown
+  const watched: Predict = async (...args) => (prediction = await predict(...args))
+  const { violation, dryRuns } = await play([edit(10_000, 'disable', 'base')], watched, ordered)
+  expect([violation, dryRuns]).toEqual([undefined, 1])
+  expect(prediction).toMatchObject({
+    changes: [
+      { what: 'Stop', resource: 'base' },
+      { what: 'Stop', resource: 'app' },
+      { what: 'Move', resource: 'other', nodes: ['a2'] },
+    ],
+    warnings: expect.arrayContaining(['The next event would also cause this: Move other (a3).']),
+  })
 })

@@ -70,12 +70,12 @@ export class Reactor {
     return this.#run(from, () => true)
   }
 
-  /** The same, but only for as long as a controller goes on by itself. */
+  /** The same, but only for as long as a controller continues by itself. */
   react(from: Situation): Scene {
     return this.#run(from, causesTransition)
   }
 
-  #run(from: Situation, goesOn: (before: Cib, round: Round) => boolean): Scene {
+  #run(from: Situation, continues: (before: Cib, round: Round) => boolean): Scene {
     const keys: string[] = []
     const rounds: Round[] = []
     for (let at = from; ; ) {
@@ -89,7 +89,7 @@ export class Reactor {
       const round = executePlan(at, plan, this.#site.fencer)
       keys.push(key)
       rounds.push(round)
-      if (!goesOn(at.cib, round))
+      if (!continues(at.cib, round))
         return rec({ at: round.at, survey: this.plan(round.at.cib).survey, finish: rests, done: actionsOf(rounds) })
       at = round.at
     }
