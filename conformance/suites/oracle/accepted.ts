@@ -80,6 +80,26 @@ export const accepted: readonly Accepted[] = [
       differingActions(difference).every(one => isRestartedDependent(difference, one)),
   },
   {
+    name: 'Pacemaker moves a healthy instance after a cleanup',
+    covers: difference =>
+      /^(?:refresh|cleanup) of .*: missing stop$/.test(difference.kind) &&
+      difference.ours.actions.size === 0 &&
+      countsAlike(difference) &&
+      explains(difference, ({ resource }) => decided(difference, `Move ${resource}:\\d+ `)),
+  },
+  {
+    name: 'Pacemaker places a resource again in the middle of its recovery',
+    covers: difference =>
+      /^(?:crash|failing monitor): extra start$/.test(difference.kind) &&
+      countsAlike(difference) &&
+      explains(
+        difference,
+        ({ resource, host, ours, theirs }) =>
+          decided(difference, `${theirs === 'stop' ? 'Recover' : 'Start'} ${resource} \\( ${host} \\)`) &&
+          ((ours === 'stop start' && theirs === 'stop') || (ours === '' && theirs === 'start')),
+      ),
+  },
+  {
     name: 'Pacemaker lets an unmanaged group pull an optional primary',
     covers: difference =>
       /^(?:unmanage|resource maintenance): missing (?:stop|demote)$/.test(difference.kind) &&
