@@ -100,6 +100,24 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    name: 'Pacemaker stops a resource while an attribute is missing for a restart',
+    covers: difference => {
+      const { kind, scenario, ours } = difference
+      const restartsWriter = [...ours.actions].some(
+        ([key, all]) =>
+          all === 'stop start' && scenario.constraints.some(xml => xml.includes(`-needs-up-${resourceOf(key)}"`)),
+      )
+      const isMoved = ({ resource, ours }: Actions): boolean =>
+        ours === '' && decided(difference, `(Stop|Move) ${resource}\\b`)
+      return (
+        /: missing (?:stop|demote)$/.test(kind) &&
+        restartsWriter &&
+        countsAlike(difference) &&
+        explains(difference, isMoved)
+      )
+    },
+  },
+  {
     name: 'Pacemaker lets an unmanaged group pull an optional primary',
     covers: difference =>
       /^(?:unmanage|resource maintenance): missing (?:stop|demote)$/.test(difference.kind) &&
