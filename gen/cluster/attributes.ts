@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'bceb8520dab01624cab2450b0382201e6311da1f79af365ac45f6a6948e99fd8',
+  hash: 'f8bc301ff500ac756590e31bdbde298414d09bd75c0334652793885a56edf933',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

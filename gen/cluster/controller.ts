@@ -3119,7 +3119,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '69a77e47685e30e92fd23ce98ea554c105db1b72feecfdf2a28f0b3eac849ee6',
+  hash: 'ae5a91ae7e3fc4a9b37eb742003ff6061de2654432fe89be8c412f9c90b89522',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

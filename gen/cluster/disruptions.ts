@@ -812,7 +812,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '0899b0d07ae687953d5c7e02d032ab80682d6894f7da62d7b04696eba70e59d6',
+  hash: '655f1ad89a59dc03f019e417b56e9b12032303154e74a31a7ed643bedb378a06',
   config: settings.fields,
   phases: [],
   state: rules.state,

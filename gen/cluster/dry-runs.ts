@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'de65d2059d33c2705511b7c30177f7438d71a71ccd9dfaac926244891528b53e',
+  hash: 'ebd3b3305bccb608064ba0f41af38e3090b89e23064c72295e2b8c3ac101c4f4',
   config: settings.fields,
   phases: [],
   state: rules.state,

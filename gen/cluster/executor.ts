@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'cbca8a2f26e199af956da9f9ea2679cb4327690d58b0bba1ca3a35a776e6953f',
+  hash: '92924a32a13cbb14967bfd086a3d88392a2e19ad004610141587a226b8972be4',
   config: settings.fields,
   phases: [],
   state: rules.state,

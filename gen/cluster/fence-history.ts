@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'e5a72829359bc40c15abd87ecd3501d31b5ecb2e258a2aec203e35196e82d7e7',
+  hash: '4daf987ac6aa14d779ccae86eb73101cde41168edb8e907694bdb3355962d864',
   config: settings.fields,
   phases: [],
   state: rules.state,

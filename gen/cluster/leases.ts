@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '63d57c803553ed137d4e6ee4f0195aa18c9ecab6c096dd3c27bcd4db64b215c3',
+  hash: '6947d809e318b7ed60b28814f5e3c0797e44249e656c76edb5e401634b92c4a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,6 +5,7 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  among,
   dropKeys,
   emptyMap,
   emptySet,
@@ -36,7 +37,14 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type SwitchedOffLate, SwitchedOffLateShape } from '../cluster/fencer.ts'
+import {
+  type Shoot,
+  ShootShape,
+  type Shot,
+  ShotShape,
+  type SwitchedOffLate,
+  SwitchedOffLateShape,
+} from '../cluster/fencer.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -207,11 +215,13 @@ const patience$ = maker<Named>('kind')
 const lull$ = maker<Named>('kind')
 const suspicion$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Misses$ = maker<CibWord>('kind', 'ring', 'satellites', 'vetted')
+const CallsInFlight$ = maker<CibWord>('kind', 'ring', 'satellites')
 const Announce$ = maker<Announce>('kind', 'word')
+const Misses$ = maker<CibWord>('kind', 'ring', 'satellites', 'vetted')
 const AllKnowSatellites$ = maker<AllKnowSatellites>('kind')
 const Relays$ = maker<CibWord>('kind', 'satellite', 'tenure', 'account')
 const GraceExpired$ = maker<GraceExpired>('kind', 'satellites')
+const RebootOver$ = maker<CibWord>('kind', 'node')
 const GoesOn$ = maker<CibWord>('kind', 'ring')
 const GivesUp$ = maker<CibWord>('kind', 'ring', 'satellites')
 const Dismiss$ = maker<Directive>('kind')
@@ -263,6 +273,13 @@ export interface RemoteNodesState {
   readonly defined: SortedMap<string, Revision>
   /** The satellites that are connected to this node. */
   readonly linked: SortedSet<NodeId>
+  /**
+   * The nodes for which this node's fencer waits for a device, and those of them that it has reported on this ring.
+   */
+  readonly calling: SortedSet<NodeId>
+  readonly reportedCalls: SortedSet<NodeId>
+  /** For each member, the satellites for which it still waits for a device that it called on an earlier ring. */
+  readonly earlierCalls: SortedMap<NodeId, SortedSet<NodeId>>
   /** The satellites of the CIB. */
   readonly listed: SortedSet<NodeId>
   /** This partition may fence. */
@@ -345,6 +362,9 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     vouched: emptySet<NodeId>(),
     defined: emptyMap<string, Revision>(),
     linked: emptySet<NodeId>(),
+    calling: emptySet<NodeId>(),
+    reportedCalls: emptySet<NodeId>(),
+    earlierCalls: emptyMap<NodeId, SortedSet<NodeId>>(),
     listed: emptySet<NodeId>(),
     acts: false,
     grace: 0,
@@ -384,6 +404,9 @@ function copy(state: RemoteNodesState): Open<RemoteNodesState> {
     vouched: state.vouched,
     defined: state.defined,
     linked: state.linked,
+    calling: state.calling,
+    reportedCalls: state.reportedCalls,
+    earlierCalls: state.earlierCalls,
     listed: state.listed,
     acts: state.acts,
     grace: state.grace,
@@ -530,6 +553,8 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .with('Tracking', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
       .exhaustive())
+    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Shot', () => (x, { body }) => onShot(x, body as Shot))
     .with('SwitchedOffLate', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
       .with('Dormant', () => ignoring('the next ring gives every satellite a grace period'))
@@ -558,190 +583,223 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:133 */
+/** spec/cluster/remote-nodes.mu:138 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(51, stored !== null)) return x.refuse(51) // no configuration is stored yet
+  if (!x.asked(55, stored !== null)) return x.refuse(55) // no configuration is stored yet
   if (stored !== null) {
-    state.defined = x.wrote(52, stored.current.defined)
+    state.defined = x.wrote(56, stored.current.defined)
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:137 */
+/** spec/cluster/remote-nodes.mu:142 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
-  state.defined = x.wrote(53, stored.current.defined)
-  state.vetted = x.wrote(54, emptySet<NodeId>())
+  state.defined = x.wrote(57, stored.current.defined)
+  state.vetted = x.wrote(58, emptySet<NodeId>())
   // all members store it before they report overdue satellites
-  if (!x.asked(55, state.phase === 'Tracking')) return x.refuse(55)
-  state.revised = x.wrote(56, true)
+  if (!x.asked(59, state.phase === 'Tracking')) return x.refuse(59)
+  state.revised = x.wrote(60, true)
 }
 
-/** spec/cluster/remote-nodes.mu:143 */
+/** spec/cluster/remote-nodes.mu:148 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
-  state.vetted = x.wrote(57, union(state.vetted, nodes))
+  state.vetted = x.wrote(61, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:147 */
+/** spec/cluster/remote-nodes.mu:152 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:148 */
+/** spec/cluster/remote-nodes.mu:153 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
-  state.current = x.wrote(58, ring)
+  state.current = x.wrote(62, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:163 */
+/** spec/cluster/remote-nodes.mu:170 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
-  if (!x.asked(59, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(59)
+  if (!x.asked(63, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(63)
+  state.reportedCalls = x.wrote(64, intersect(state.calling, satellitesOf(cluster)))
+  if (x.asked(65, size(state.reportedCalls) !== 0)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: CallsInFlight$({ kind: 'CallsInFlight', ring: state.current, satellites: state.reportedCalls }),
+    }))
+  }
   x.emit(Announce$({
     kind: 'Announce',
     word: Misses$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:167 */
+/** spec/cluster/remote-nodes.mu:178 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
+  matched: {
+    if (msg.kind === 'CallsInFlight') {
+      const { ring: its, satellites: calls } = msg
+      if (x.asked(66, same(its, state.current))) {
+        state.earlierCalls = x.wrote(67, put(state.earlierCalls, from2, calls))
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  if (msg.kind === 'RebootOver') {
+    const { node } = msg
+    endCall(x, from2, node)
+  } else {}
   // the message is for another machine, or from an earlier ring
-  if (!x.asked(60, msg.kind === 'Misses')) return x.refuse(60)
+  if (!x.asked(68, msg.kind === 'Misses')) return x.refuse(68)
   if (msg.kind === 'Misses') {
     const { ring, satellites, vetted: theirs } = msg
     // the message is for another machine, or from an earlier ring
-    if (!x.asked(61, same(ring, state.current) && has(state.peers, from2))) return x.refuse(61)
-    state.vouched = x.wrote(62, union(state.vouched, theirs))
-    if (x.asked(63, satellites !== null)) {
+    if (!x.asked(69, same(ring, state.current) && has(state.peers, from2))) return x.refuse(69)
+    state.vouched = x.wrote(70, union(state.vouched, theirs))
+    if (x.asked(71, satellites !== null)) {
       state.agreed = x.wrote(
-        64,
+        72,
         intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
       )
     }
-    state.capable = x.wrote(65, union(state.capable, setOf<NodeId>([from2])))
-    if (x.asked(66, same(state.capable, state.peers))) {
+    state.capable = x.wrote(73, union(state.capable, setOf<NodeId>([from2])))
+    if (x.asked(74, same(state.capable, state.peers))) {
       x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
     }
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:176 */
+/** spec/cluster/remote-nodes.mu:189 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
-  if (x.asked(67, state.phase === 'Dormant')) {
-    x.become(68, 'Tracking')
-    state.overdue = x.wrote(69, state.agreed)
-    state.vetted = x.wrote(70, state.vouched)
-    if (x.asked(71, !same(state.capable, state.peers))) {
+  if (x.asked(75, state.phase === 'Dormant')) {
+    x.become(76, 'Tracking')
+    state.overdue = x.wrote(77, state.agreed)
+    state.vetted = x.wrote(78, state.vouched)
+    if (x.asked(79, !same(state.capable, state.peers))) {
       beginRound(x)
     }
   }
   const added = without(satellites, state.listed)
-  state.listed = x.wrote(72, satellites)
-  state.acts = x.wrote(73, acting)
-  state.grace = x.wrote(74, wait)
-  if (x.asked(75, state.acts || state.overdue !== null)) {
-    state.overdue = x.wrote(76, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
+  state.listed = x.wrote(80, satellites)
+  state.acts = x.wrote(81, acting)
+  state.grace = x.wrote(82, wait)
+  if (x.asked(83, state.acts || state.overdue !== null)) {
+    state.overdue = x.wrote(84, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
     endSession(x, s)
   }
   state.awaited = x.wrote(
-    77,
+    85,
     union(
       intersect(state.awaited, state.listed),
       without(intersect(added, unclean), state.overdue ?? emptySet<NodeId>()),
     ),
   )
-  state.gained = x.wrote(78, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
+  state.gained = x.wrote(86, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:201 */
+/** spec/cluster/remote-nodes.mu:214 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(79, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(80, state.phase === 'Tracking')) return x.refuse(80) // the connection is announced on the next ring
-  state.gained = x.wrote(81, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(87, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(88, state.phase === 'Tracking')) return x.refuse(88) // the connection is announced on the next ring
+  state.gained = x.wrote(89, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:207 */
+/** spec/cluster/remote-nodes.mu:220 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(82, without(state.linked, setOf<NodeId>([satellite])))
+  state.linked = x.wrote(90, without(state.linked, setOf<NodeId>([satellite])))
   // the next ring is only informed of open connections
-  if (!x.asked(83, state.phase === 'Tracking')) return x.refuse(83)
-  state.gained = x.wrote(84, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(85, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  if (!x.asked(91, state.phase === 'Tracking')) return x.refuse(91)
+  state.gained = x.wrote(92, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(93, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:223 */
+/** spec/cluster/remote-nodes.mu:236 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
-  if (!x.asked(86, isCurrentSession(x, satellite, session, self))) return x.refuse(86)
+  if (!x.asked(94, isCurrentSession(x, satellite, session, self))) return x.refuse(94)
   x.emit(Announce$({
     kind: 'Announce',
     word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:242 */
+/** spec/cluster/remote-nodes.mu:255 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Connects') {
       const { ring, gained: opened, broken: closed } = msg
-      if (x.asked(87, same(ring, state.current))) {
+      if (x.asked(95, same(ring, state.current))) {
         connect(x, from2, intersect(opened, state.listed), closed)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite, tenure: session, account: report } = msg
-      if (x.asked(88, isCurrentSession(x, satellite, session, from2))) {
+      if (x.asked(96, isCurrentSession(x, satellite, session, from2))) {
         deliverReport(x, satellite, report)
         break matched
       }
     }
     if (msg.kind === 'Noted') {
       const { ring: ring2 } = msg
-      if (x.asked(89, same(ring2, state.current))) {
-        state.silent = x.wrote(90, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(91, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(92, size(state.silent) === 0)) {
-          state.noting = x.wrote(93, emptySet<NodeId>())
+      if (x.asked(97, same(ring2, state.current))) {
+        state.silent = x.wrote(98, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(99, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(100, size(state.silent) === 0)) {
+          state.noting = x.wrote(101, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (msg.kind === 'GoesOn') {
       const { ring: ring3 } = msg
-      if (x.asked(94, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(95, false)
-        state.excused = x.wrote(96, state.awaited)
+      if (x.asked(102, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(103, false)
+        state.excused = x.wrote(104, state.awaited)
         break matched
       }
     }
     if (msg.kind === 'GivesUp') {
       const { ring: ring4, satellites } = msg
-      if (x.asked(97, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(105, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(98, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(99, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(106, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(107, without(state.awaited, intersect(satellites, state.timed)))
+        break matched
+      }
+    }
+    if (msg.kind === 'RebootOver') {
+      const { node } = msg
+      if (x.asked(108, has(state.listed, node))) {
+        endCall(x, from2, node)
+        if (x.asked(109, !isHeld(x, node))) {
+          admit(x, setOf<NodeId>([node]))
+        }
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
-      const { node, done: done2 } = msg
-      if (x.asked(100, !done2 && has(state.turnedAway, node))) {
-        admit(x, setOf<NodeId>([node]))
+      const { node: node2, done: done2 } = msg
+      if (x.asked(110, !done2 && has(state.turnedAway, node2))) {
+        admit(x, setOf<NodeId>([node2]))
         break matched
       }
     }
@@ -756,7 +814,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
 /**
  * A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
  * under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
- * (spec/cluster/remote-nodes.mu:358)
+ * (spec/cluster/remote-nodes.mu:375)
  */
 function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void {
   const { state } = x
@@ -764,7 +822,7 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
     pairs(keepKeys(requests, state.listed)).filter(([n, request]) => request.action !== 'on').map(([n, request]) => n),
   )
   state.beingFenced = x.wrote(
-    101,
+    111,
     union(
       state.beingFenced,
       without(
@@ -774,75 +832,93 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
     ),
   )
   admit(x, without(state.requested, now))
-  state.requested = x.wrote(102, now)
+  state.requested = x.wrote(112, now)
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:372 */
+/** spec/cluster/remote-nodes.mu:382 */
+function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
+  const { state } = x
+  if (x.asked(113, among<string>(action, 'reboot', 'off'))) {
+    state.calling = x.wrote(114, union(state.calling, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/cluster/remote-nodes.mu:385 */
+function onShot(x: RemoteNodesWork, { node }: Shot): void {
+  const { state } = x
+  if (x.asked(115, has(state.reportedCalls, node))) {
+    x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
+  }
+  state.calling = x.wrote(116, without(state.calling, setOf<NodeId>([node])))
+  state.reportedCalls = x.wrote(117, without(state.reportedCalls, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/remote-nodes.mu:402 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(103, has(state.listed, node))) return x.refuse(103) // the node is not a satellite
+  if (!x.asked(118, has(state.listed, node))) return x.refuse(118) // the node is not a satellite
   // this time the satellite gets its grace period
-  if (!x.asked(104, !has(state.graceSkipped, node))) return x.refuse(104)
-  state.switchedOff = x.wrote(105, union(state.switchedOff, setOf<NodeId>([node])))
+  if (!x.asked(119, !has(state.graceSkipped, node))) return x.refuse(119)
+  state.switchedOff = x.wrote(120, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:380 */
+/** spec/cluster/remote-nodes.mu:410 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
-  state.switchedOff = x.wrote(106, emptySet<NodeId>())
-  state.graceSkipped = x.wrote(107, emptySet<NodeId>())
+  state.switchedOff = x.wrote(121, emptySet<NodeId>())
+  state.graceSkipped = x.wrote(122, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:396 */
+/** spec/cluster/remote-nodes.mu:426 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(108, self === min(state.peers, '397:18'))) return x.refuse(108)
+  if (!x.asked(123, self === min(state.peers, '427:18'))) return x.refuse(123)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:401 */
+/** spec/cluster/remote-nodes.mu:431 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(109, self === min(state.peers, '402:18'))) return x.refuse(109)
+  if (!x.asked(124, self === min(state.peers, '432:18'))) return x.refuse(124)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:409 */
+/** spec/cluster/remote-nodes.mu:439 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(110, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
+  state.notices = x.wrote(125, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:414)
+ * (spec/cluster/remote-nodes.mu:444)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(111, isParentOf(x, node) && valueAt(state.liaisons, node, '417:29').reported && !spared)) {
+  if (x.asked(126, isParentOf(x, node) && valueAt(state.liaisons, node, '447:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '422:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '452:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(112, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(112) // the session continues
-  state.liaisons = x.wrote(113, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(114, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(115, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(127, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(127) // the session continues
+  state.liaisons = x.wrote(128, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(129, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(130, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:433 */
+/** spec/cluster/remote-nodes.mu:463 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -851,7 +927,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive,
   )
 }
 
-/** spec/cluster/remote-nodes.mu:152 */
+/** spec/cluster/remote-nodes.mu:157 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -859,46 +935,48 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   state.capable = x.wrote(2, emptySet<NodeId>())
   state.agreed = x.wrote(3, null)
   state.vouched = x.wrote(4, emptySet<NodeId>())
+  state.reportedCalls = x.wrote(5, emptySet<NodeId>())
+  state.earlierCalls = x.wrote(6, emptyMap<NodeId, SortedSet<NodeId>>())
   x.cancel(patience)
   x.cancel(lull)
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:215) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:228) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
-  if (!x.asked(5, !state.announcing && size(union(state.gained, state.broken)) !== 0)) return
+  if (!x.asked(7, !state.announcing && size(union(state.gained, state.broken)) !== 0)) return
   x.emit(Announce$({
     kind: 'Announce',
     word: Connects$({ kind: 'Connects', ring: state.current, gained: state.gained, broken: state.broken }),
   }))
-  state.announcing = x.wrote(6, true)
-  state.gained = x.wrote(7, emptySet<NodeId>())
-  state.broken = x.wrote(8, emptySet<NodeId>())
+  state.announcing = x.wrote(8, true)
+  state.gained = x.wrote(9, emptySet<NodeId>())
+  state.broken = x.wrote(10, emptySet<NodeId>())
 }
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:271)
+ * (`opened`). (spec/cluster/remote-nodes.mu:288)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '273:10').parent === parent)) {
+    if (x.asked(11, valueAt(state.liaisons, s, '290:10').parent === parent)) {
       endSession(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '275:15'))
+  state.serial = x.wrote(12, int(state.serial + 1, '292:15'))
   for (const s2 of opened.items) {
-    if (x.asked(11, has(keysOf(state.liaisons), s2))) {
+    if (x.asked(13, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
     }
-    state.liaisons = x.wrote(12, put(state.liaisons, s2, Liaison$({ parent, serial: state.serial, reported: false })))
+    state.liaisons = x.wrote(14, put(state.liaisons, s2, Liaison$({ parent, serial: state.serial, reported: false })))
   }
-  if (!x.asked(13, parent === self)) return // another node is the parent
-  state.announcing = x.wrote(14, false)
-  state.gained = x.wrote(15, without(state.gained, intersect(opened, closed)))
+  if (!x.asked(15, parent === self)) return // another node is the parent
+  state.announcing = x.wrote(16, false)
+  state.gained = x.wrote(17, without(state.gained, intersect(opened, closed)))
   x.send(
     Enquire$({
       kind: 'Enquire',
@@ -909,50 +987,50 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:287) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:304) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '288:10').reported)) return // the satellite had not reported
-  state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
+  if (!x.asked(18, valueAt(state.liaisons, satellite, '305:10').reported)) return // the satellite had not reported
+  state.awaited = x.wrote(19, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:293)
+ * (spec/cluster/remote-nodes.mu:310)
  */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   forgetState(x, satellite)
-  state.liaisons = x.wrote(18, dropKeys(state.liaisons, setOf<NodeId>([satellite])))
-  state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
+  state.liaisons = x.wrote(20, dropKeys(state.liaisons, setOf<NodeId>([satellite])))
+  state.gained = x.wrote(21, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:300) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:317) */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
-      if (x.asked(20, has(state.beingFenced, satellite))) {
-        state.turnedAway = x.wrote(21, union(state.turnedAway, setOf<NodeId>([satellite])))
+      if (x.asked(22, isHeld(x, satellite))) {
+        state.turnedAway = x.wrote(23, union(state.turnedAway, setOf<NodeId>([satellite])))
         break matched
       }
     }
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(22, !valueAt(state.liaisons, satellite, '303:33').reported)) {
+      if (x.asked(24, !valueAt(state.liaisons, satellite, '320:33').reported)) {
         state.liaisons = x.wrote(
-          23,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '304:9'), { reported: true })),
+          25,
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '321:9'), { reported: true })),
         )
-        state.unnoted = x.wrote(24, union(state.unnoted, setOf<NodeId>([satellite])))
-        state.awaited = x.wrote(25, without(state.awaited, setOf<NodeId>([satellite])))
-        state.overdue = x.wrote(26, without(state.overdue ?? emptySet<NodeId>(), setOf<NodeId>([satellite])))
-        if (x.asked(27, has(state.excused, satellite))) {
-          state.excused = x.wrote(28, emptySet<NodeId>())
+        state.unnoted = x.wrote(26, union(state.unnoted, setOf<NodeId>([satellite])))
+        state.awaited = x.wrote(27, without(state.awaited, setOf<NodeId>([satellite])))
+        state.overdue = x.wrote(28, without(state.overdue ?? emptySet<NodeId>(), setOf<NodeId>([satellite])))
+        if (x.asked(29, has(state.excused, satellite))) {
+          state.excused = x.wrote(30, emptySet<NodeId>())
         }
-        if (x.asked(29, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '311:33'))
+        if (x.asked(31, has(state.timed, satellite))) {
+          x.arm(patience, delay(state.grace, '328:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -960,13 +1038,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(30, valueAt(state.liaisons, satellite, '314:36').reported)) {
+      if (x.asked(32, valueAt(state.liaisons, satellite, '331:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(31, valueAt(state.liaisons, satellite, '319:28').reported)) {
+      if (x.asked(33, valueAt(state.liaisons, satellite, '336:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -980,89 +1058,104 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
- * disk. (spec/cluster/remote-nodes.mu:326)
+ * disk. (spec/cluster/remote-nodes.mu:343)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
-  state.noting = x.wrote(32, state.unnoted)
-  state.unnoted = x.wrote(33, emptySet<NodeId>())
-  state.silent = x.wrote(34, state.peers)
-  state.revised = x.wrote(35, false)
+  state.noting = x.wrote(34, state.unnoted)
+  state.unnoted = x.wrote(35, emptySet<NodeId>())
+  state.silent = x.wrote(36, state.peers)
+  state.revised = x.wrote(37, false)
   x.emit(RemotesSeen$({ kind: 'RemotesSeen', nodes: state.noting }))
   x.emit(Announce$({ kind: 'Announce', word: Noted$({ kind: 'Noted', ring: state.current }) }))
 }
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:337)
+ * outstanding. (spec/cluster/remote-nodes.mu:354)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
   announce(x)
-  if (x.asked(36, size(state.silent) === 0 && (size(state.unnoted) !== 0 || state.revised))) {
+  if (x.asked(38, size(state.silent) === 0 && (size(state.unnoted) !== 0 || state.revised))) {
     beginRound(x)
   }
-  state.timed = x.wrote(37, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
-  if (x.asked(38, size(state.timed) === 0)) {
+  state.timed = x.wrote(39, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
+  if (x.asked(40, size(state.timed) === 0)) {
     x.cancel(patience)
   }
-  if (x.asked(39, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
-    state.timed = x.wrote(40, state.awaited)
-    x.arm(patience, delay(state.grace, '344:7'))
+  if (x.asked(41, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
+    state.timed = x.wrote(42, state.awaited)
+    x.arm(patience, delay(state.grace, '361:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
-  state.excused = x.wrote(41, intersect(intersect(state.excused, missing), state.vetted))
+  state.excused = x.wrote(43, intersect(intersect(state.excused, missing), state.vetted))
   const excusable = !same(missing, state.excused) && subset(missing, state.vetted)
-  if (x.asked(42, excusable && !state.lulling)) {
+  if (x.asked(44, excusable && !state.lulling)) {
     x.arm(lull, 2000)
   }
-  if (x.asked(43, state.lulling && !excusable)) {
+  if (x.asked(45, state.lulling && !excusable)) {
     x.cancel(lull)
   }
-  state.lulling = x.wrote(44, excusable)
-  if (x.asked(45, size(state.silent) === 0 && same(missing, state.excused))) {
+  state.lulling = x.wrote(46, excusable)
+  if (x.asked(47, size(state.silent) === 0 && same(missing, state.excused))) {
     x.emit(Proceed$({ kind: 'Proceed', without: missing }))
   }
 }
 
+/** spec/cluster/remote-nodes.mu:390 */
+function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
+  const { state } = x
+  if (!x.asked(48, has(state.earlierCalls, fencer))) return // the member has reported no call
+  state.earlierCalls = x.wrote(
+    49,
+    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '392:29'), setOf<NodeId>([satellite]))),
+  )
+}
+
 /**
  * Accepts these satellites again, and starts a new session for each one whose report was not accepted.
- * (spec/cluster/remote-nodes.mu:366)
+ * (spec/cluster/remote-nodes.mu:396)
  */
 function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  state.beingFenced = x.wrote(46, without(state.beingFenced, satellites))
+  state.beingFenced = x.wrote(50, without(state.beingFenced, satellites))
   for (const s of intersect(intersect(satellites, state.turnedAway), keysOf(state.liaisons)).items) {
     endSession(x, s)
   }
-  state.turnedAway = x.wrote(47, without(state.turnedAway, satellites))
+  state.turnedAway = x.wrote(51, without(state.turnedAway, satellites))
 }
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:387)
+ * once. (spec/cluster/remote-nodes.mu:417)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
   const lost = without(intersect(state.switchedOff, state.timed), keysOf(state.liaisons))
-  if (!x.asked(48, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
-  state.switchedOff = x.wrote(49, without(state.switchedOff, lost))
-  state.graceSkipped = x.wrote(50, union(state.graceSkipped, lost))
+  if (!x.asked(52, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
+  state.switchedOff = x.wrote(53, without(state.switchedOff, lost))
+  state.graceSkipped = x.wrote(54, union(state.graceSkipped, lost))
   x.arm(suspicion, 30000)
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:230) */
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:243) */
 function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:238 */
+/** spec/cluster/remote-nodes.mu:251 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '238:80').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '251:80').parent === self
+}
+
+/** spec/cluster/remote-nodes.mu:394 */
+function isHeld({ state }: RemoteNodesReading, satellite: NodeId): boolean {
+  return has(state.beingFenced, satellite) || state.earlierCalls.values.some(calls => has(calls, satellite))
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -1072,122 +1165,137 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 153, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 154, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 155, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 156, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 157, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 216, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 6 */ { kind: 'assign', file, line: 218, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 219, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 220, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 273, column: 10, text: 'remoteSessions[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 275, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 277, column: 10, text: 's in keys(remoteSessions)' },
-  /* 12 */ { kind: 'assign', file, line: 278, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 280, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 14 */ { kind: 'assign', file, line: 281, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 282, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 288, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 17 */ { kind: 'assign', file, line: 289, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 295, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 296, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 302, column: 27, text: 'satellite in beingFenced' },
-  /* 21 */ { kind: 'assign', file, line: 302, column: 55, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
-  /* 22 */ { kind: 'where', file, line: 303, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 23 */ { kind: 'assign', file, line: 304, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 24 */ { kind: 'assign', file, line: 305, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 25 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 26 */ { kind: 'assign', file, line: 307, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 27 */ { kind: 'if', file, line: 309, column: 12, text: 'satellite in excused' },
-  /* 28 */ { kind: 'assign', file, line: 309, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 29 */ { kind: 'if', file, line: 311, column: 12, text: 'satellite in timed' },
-  /* 30 */ { kind: 'where', file, line: 314, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 31 */ { kind: 'where', file, line: 319, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 32 */ { kind: 'assign', file, line: 327, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 33 */ { kind: 'assign', file, line: 328, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 34 */ { kind: 'assign', file, line: 329, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 35 */ { kind: 'assign', file, line: 330, column: 5, text: 'revised := false', field: 'revised' },
-  /* 36 */ { kind: 'if', file, line: 339, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 37 */ { kind: 'assign', file, line: 340, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 38 */ { kind: 'if', file, line: 341, column: 8, text: 'timed == {}' },
-  /* 39 */ { kind: 'if', file, line: 342, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 40 */ { kind: 'assign', file, line: 343, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 41 */ { kind: 'assign', file, line: 348, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 42 */ { kind: 'if', file, line: 350, column: 8, text: 'excusable and not resumePending' },
-  /* 43 */ { kind: 'if', file, line: 351, column: 8, text: 'resumePending and not excusable' },
-  /* 44 */ { kind: 'assign', file, line: 352, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 45 */ { kind: 'if', file, line: 353, column: 8, text: 'silent == {} and missing == excused' },
-  /* 46 */ { kind: 'assign', file, line: 367, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
-  /* 47 */ { kind: 'assign', file, line: 369, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
-  /* 48 */ { kind: 'when', file, line: 389, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 49 */ { kind: 'assign', file, line: 390, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 50 */ { kind: 'assign', file, line: 391, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
-  /* 51 */ { kind: 'when', file, line: 134, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 52 */ { kind: 'assign', file, line: 135, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 53 */ { kind: 'assign', file, line: 138, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 54 */ { kind: 'assign', file, line: 139, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 55 */ { kind: 'when', file, line: 140, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 56 */ { kind: 'assign', file, line: 141, column: 5, text: 'revised := true', field: 'revised' },
-  /* 57 */ { kind: 'assign', file, line: 143, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 58 */ { kind: 'assign', file, line: 150, column: 5, text: 'current := ring', field: 'current' },
-  /* 59 */ { kind: 'when', file, line: 164, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 60 */ { kind: 'when', file, line: 168, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 61 */ { kind: 'when', file, line: 168, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 62 */ { kind: 'assign', file, line: 170, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 63 */ { kind: 'if', file, line: 171, column: 8, text: 'satellites != None' },
-  /* 64 */ { kind: 'assign', file, line: 171, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 65 */ { kind: 'assign', file, line: 172, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 66 */ { kind: 'if', file, line: 173, column: 8, text: 'capable == peers' },
-  /* 67 */ { kind: 'if', file, line: 177, column: 8, text: 'phase == Dormant' },
-  /* 68 */ { kind: 'assign', file, line: 178, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 69 */ { kind: 'assign', file, line: 179, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 70 */ { kind: 'assign', file, line: 180, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 71 */ { kind: 'if', file, line: 183, column: 10, text: 'capable != peers' },
-  /* 72 */ { kind: 'assign', file, line: 186, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 73 */ { kind: 'assign', file, line: 187, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 74 */ { kind: 'assign', file, line: 188, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 75 */ { kind: 'if', file, line: 189, column: 8, text: 'acts or overdue != None' },
-  /* 76 */ { kind: 'assign', file, line: 189, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 77 */ { kind: 'assign', file, line: 194, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 78 */ { kind: 'assign', file, line: 195, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 79 */ { kind: 'assign', file, line: 202, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 80 */ { kind: 'when', file, line: 203, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 81 */ { kind: 'assign', file, line: 204, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 82 */ { kind: 'assign', file, line: 208, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 83 */ { kind: 'when', file, line: 209, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 84 */ { kind: 'assign', file, line: 210, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 85 */ { kind: 'assign', file, line: 211, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 86 */ { kind: 'when', file, line: 224, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 87 */ { kind: 'where', file, line: 244, column: 53, text: 'ring == current' },
-  /* 88 */ { kind: 'where', file, line: 245, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 89 */ { kind: 'where', file, line: 249, column: 29, text: 'ring == current' },
-  /* 90 */ { kind: 'assign', file, line: 250, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 91 */ { kind: 'assign', file, line: 251, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 92 */ { kind: 'if', file, line: 252, column: 12, text: 'silent == {}' },
-  /* 93 */ { kind: 'assign', file, line: 252, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 94 */ { kind: 'where', file, line: 254, column: 43, text: 'ring == current and resumePending' },
-  /* 95 */ { kind: 'assign', file, line: 255, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 96 */ { kind: 'assign', file, line: 256, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 97 */ { kind: 'where', file, line: 258, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 98 */ { kind: 'assign', file, line: 260, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 99 */ { kind: 'assign', file, line: 261, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 100 */ { kind: 'where', file, line: 263, column: 35, text: 'not done and node in turnedAway' },
-  /* 101 */ { kind: 'assign', file, line: 360, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
-  /* 102 */ { kind: 'assign', file, line: 362, column: 5, text: 'requested := now', field: 'requested' },
-  /* 103 */ { kind: 'when', file, line: 373, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 104 */ { kind: 'when', file, line: 374, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
-  /* 105 */ { kind: 'assign', file, line: 375, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 106 */ { kind: 'assign', file, line: 381, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 107 */ { kind: 'assign', file, line: 382, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
-  /* 108 */ { kind: 'when', file, line: 397, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 109 */ { kind: 'when', file, line: 402, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 110 */ { kind: 'assign', file, line: 410, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 111 */ { kind: 'if', file, line: 417, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 112 */ { kind: 'when', file, line: 425, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 113 */ { kind: 'assign', file, line: 426, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 114 */ { kind: 'assign', file, line: 427, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 115 */ { kind: 'assign', file, line: 428, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 158, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 159, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 161, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 162, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'assign', file, line: 163, column: 5, text: 'reportedCalls := {}', field: 'reportedCalls' },
+  /* 6 */ { kind: 'assign', file, line: 164, column: 5, text: 'earlierCalls := {}', field: 'earlierCalls' },
+  /* 7 */ { kind: 'when', file, line: 229, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 8 */ { kind: 'assign', file, line: 231, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 9 */ { kind: 'assign', file, line: 232, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 10 */ { kind: 'assign', file, line: 233, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 11 */ { kind: 'if', file, line: 290, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 12 */ { kind: 'assign', file, line: 292, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 13 */ { kind: 'if', file, line: 294, column: 10, text: 's in keys(remoteSessions)' },
+  /* 14 */ { kind: 'assign', file, line: 295, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 15 */ { kind: 'when', file, line: 297, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 16 */ { kind: 'assign', file, line: 298, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 17 */ { kind: 'assign', file, line: 299, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 18 */ { kind: 'when', file, line: 305, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 19 */ { kind: 'assign', file, line: 306, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 20 */ { kind: 'assign', file, line: 312, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 21 */ { kind: 'assign', file, line: 313, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 22 */ { kind: 'where', file, line: 319, column: 27, text: 'isHeld(satellite)' },
+  /* 23 */ { kind: 'assign', file, line: 319, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
+  /* 24 */ { kind: 'where', file, line: 320, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 25 */ { kind: 'assign', file, line: 321, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 26 */ { kind: 'assign', file, line: 322, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 27 */ { kind: 'assign', file, line: 323, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 28 */ { kind: 'assign', file, line: 324, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 29 */ { kind: 'if', file, line: 326, column: 12, text: 'satellite in excused' },
+  /* 30 */ { kind: 'assign', file, line: 326, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 31 */ { kind: 'if', file, line: 328, column: 12, text: 'satellite in timed' },
+  /* 32 */ { kind: 'where', file, line: 331, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 33 */ { kind: 'where', file, line: 336, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 34 */ { kind: 'assign', file, line: 344, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 35 */ { kind: 'assign', file, line: 345, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 36 */ { kind: 'assign', file, line: 346, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 37 */ { kind: 'assign', file, line: 347, column: 5, text: 'revised := false', field: 'revised' },
+  /* 38 */ { kind: 'if', file, line: 356, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 39 */ { kind: 'assign', file, line: 357, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 40 */ { kind: 'if', file, line: 358, column: 8, text: 'timed == {}' },
+  /* 41 */ { kind: 'if', file, line: 359, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 42 */ { kind: 'assign', file, line: 360, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 43 */ { kind: 'assign', file, line: 365, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 44 */ { kind: 'if', file, line: 367, column: 8, text: 'excusable and not resumePending' },
+  /* 45 */ { kind: 'if', file, line: 368, column: 8, text: 'resumePending and not excusable' },
+  /* 46 */ { kind: 'assign', file, line: 369, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 47 */ { kind: 'if', file, line: 370, column: 8, text: 'silent == {} and missing == excused' },
+  /* 48 */ { kind: 'when', file, line: 391, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
+  /* 49 */ { kind: 'assign', file, line: 392, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
+  /* 50 */ { kind: 'assign', file, line: 397, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
+  /* 51 */ { kind: 'assign', file, line: 399, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
+  /* 52 */ { kind: 'when', file, line: 419, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 53 */ { kind: 'assign', file, line: 420, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 54 */ { kind: 'assign', file, line: 421, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 55 */ { kind: 'when', file, line: 139, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 56 */ { kind: 'assign', file, line: 140, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 57 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 58 */ { kind: 'assign', file, line: 144, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 59 */ { kind: 'when', file, line: 145, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 60 */ { kind: 'assign', file, line: 146, column: 5, text: 'revised := true', field: 'revised' },
+  /* 61 */ { kind: 'assign', file, line: 148, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 62 */ { kind: 'assign', file, line: 155, column: 5, text: 'current := ring', field: 'current' },
+  /* 63 */ { kind: 'when', file, line: 171, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 64 */ { kind: 'assign', file, line: 172, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
+  /* 65 */ { kind: 'if', file, line: 173, column: 8, text: 'reportedCalls != {}' },
+  /* 66 */ { kind: 'where', file, line: 179, column: 45, text: 'its == current' },
+  /* 67 */ { kind: 'assign', file, line: 179, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
+  /* 68 */ { kind: 'when', file, line: 181, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 69 */ { kind: 'when', file, line: 181, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 70 */ { kind: 'assign', file, line: 183, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 71 */ { kind: 'if', file, line: 184, column: 8, text: 'satellites != None' },
+  /* 72 */ { kind: 'assign', file, line: 184, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 73 */ { kind: 'assign', file, line: 185, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 74 */ { kind: 'if', file, line: 186, column: 8, text: 'capable == peers' },
+  /* 75 */ { kind: 'if', file, line: 190, column: 8, text: 'phase == Dormant' },
+  /* 76 */ { kind: 'assign', file, line: 191, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 77 */ { kind: 'assign', file, line: 192, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 78 */ { kind: 'assign', file, line: 193, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 79 */ { kind: 'if', file, line: 196, column: 10, text: 'capable != peers' },
+  /* 80 */ { kind: 'assign', file, line: 199, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 81 */ { kind: 'assign', file, line: 200, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 82 */ { kind: 'assign', file, line: 201, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 83 */ { kind: 'if', file, line: 202, column: 8, text: 'acts or overdue != None' },
+  /* 84 */ { kind: 'assign', file, line: 202, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 85 */ { kind: 'assign', file, line: 207, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 86 */ { kind: 'assign', file, line: 208, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 87 */ { kind: 'assign', file, line: 215, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 88 */ { kind: 'when', file, line: 216, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 89 */ { kind: 'assign', file, line: 217, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 90 */ { kind: 'assign', file, line: 221, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 91 */ { kind: 'when', file, line: 222, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 92 */ { kind: 'assign', file, line: 223, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 93 */ { kind: 'assign', file, line: 224, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 94 */ { kind: 'when', file, line: 237, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 95 */ { kind: 'where', file, line: 257, column: 53, text: 'ring == current' },
+  /* 96 */ { kind: 'where', file, line: 258, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 97 */ { kind: 'where', file, line: 262, column: 29, text: 'ring == current' },
+  /* 98 */ { kind: 'assign', file, line: 263, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 99 */ { kind: 'assign', file, line: 264, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 100 */ { kind: 'if', file, line: 265, column: 12, text: 'silent == {}' },
+  /* 101 */ { kind: 'assign', file, line: 265, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 102 */ { kind: 'where', file, line: 267, column: 43, text: 'ring == current and resumePending' },
+  /* 103 */ { kind: 'assign', file, line: 268, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 104 */ { kind: 'assign', file, line: 269, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 105 */ { kind: 'where', file, line: 271, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 106 */ { kind: 'assign', file, line: 273, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 107 */ { kind: 'assign', file, line: 274, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 108 */ { kind: 'where', file, line: 276, column: 30, text: 'node in listed' },
+  /* 109 */ { kind: 'if', file, line: 278, column: 12, text: 'not isHeld(node)' },
+  /* 110 */ { kind: 'where', file, line: 280, column: 35, text: 'not done and node in turnedAway' },
+  /* 111 */ { kind: 'assign', file, line: 377, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
+  /* 112 */ { kind: 'assign', file, line: 379, column: 5, text: 'requested := now', field: 'requested' },
+  /* 113 */ { kind: 'if', file, line: 383, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 114 */ { kind: 'assign', file, line: 383, column: 40, text: 'calling := calling + { node }', field: 'calling' },
+  /* 115 */ { kind: 'if', file, line: 386, column: 8, text: 'node in reportedCalls' },
+  /* 116 */ { kind: 'assign', file, line: 387, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 117 */ { kind: 'assign', file, line: 388, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
+  /* 118 */ { kind: 'when', file, line: 403, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 119 */ { kind: 'when', file, line: 404, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 120 */ { kind: 'assign', file, line: 405, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 121 */ { kind: 'assign', file, line: 411, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 122 */ { kind: 'assign', file, line: 412, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 123 */ { kind: 'when', file, line: 427, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 124 */ { kind: 'when', file, line: 432, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 125 */ { kind: 'assign', file, line: 440, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 126 */ { kind: 'if', file, line: 447, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 127 */ { kind: 'when', file, line: 455, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 128 */ { kind: 'assign', file, line: 456, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 129 */ { kind: 'assign', file, line: 457, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 130 */ { kind: 'assign', file, line: 458, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1201,6 +1309,13 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
     { name: 'vouched', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'defined', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape }, durable: false },
     { name: 'linked', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'calling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'reportedCalls', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'earlierCalls',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
     { name: 'listed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'acts', shape: { kind: 'bool' }, durable: false, phases: ['Tracking'] },
     { name: 'grace', shape: { kind: 'duration' }, durable: false, phases: ['Tracking'] },
@@ -1252,6 +1367,8 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | Linked
     | Unlinked
     | FencingNeeded
+    | Shoot
+    | Shot
     | SwitchedOffLate
     | Planned
     | Directed
@@ -1271,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '973e4c9270232e5c476be587115cd6cc58be10f86997a2f666c74e73a59a4a3b',
+  hash: '4c81b8a114dfa08c4b58320bb0213933e1c96e6a1f64622f85ad6e1519759782',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,
@@ -1293,6 +1410,8 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     LinkedShape,
     UnlinkedShape,
     FencingNeededShape,
+    ShootShape,
+    ShotShape,
     SwitchedOffLateShape,
     PlannedShape,
     DirectedShape,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '07d00ac3835a9e0aa2c201416a187405fc0a7ea410ba3db063b49091ce0042d2',
+  hash: '1f7ae796be979f87efa9f2d4f7f5da3cd9b1e9a18ab6042a03214eb2a3824186',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -187,6 +187,8 @@ type ControllerMessage as "CibWord" =
   | StillRunning(ring: Ring, fencer: Node)
   // The sender's call to reboot `node` can no longer affect it.
   | RebootOver(node: Node)
+  // On a new ring: the satellites for which the sender still waits for a fence device. `RebootOver` follows for each.
+  | CallsInFlight(ring: Ring, satellites: set<Node>)
   // The result of the sender's attempt to unfence `node`.
   | Unfenced(node: Node, done: bool)
   // The time in seconds, from the member with the lowest id. The scheduler never reads a local clock.

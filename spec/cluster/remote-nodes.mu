@@ -29,7 +29,7 @@ use satellite/satellite: Linked, Unlinked
 use cluster/messages: Announce, Announced, Planned, Synchronized, SatellitesSupported, SatellitesExpected,
   CommandSatellite, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested, RemotesSeen, RemotesSettled,
   Proceed, FencingNeeded, satellitesOf
-use cluster/fencer: SwitchedOffLate
+use cluster/fencer: CallFenceAgent, FenceAgentResult, SwitchedOffLate
 use cluster/outcomes: Job
 use cluster/recovery: RecoveryHint, recoveryHintsOn
 use cluster/remote-messages: RemoteSession, Directive, RemoteReport, RequestState, RemoteCommand, SendReport
@@ -75,6 +75,11 @@ machine RemoteNodes {
     defined: map<text, Revision> = {}
     /// The satellites that are connected to this node.
     linked: set<Node> = {}
+    /// The nodes for which this node's fencer waits for a device, and those of them that it has reported on this ring.
+    calling: set<Node> = {}
+    reportedCalls: set<Node> = {}
+    /// For each member, the satellites for which it still waits for a device that it called on an earlier ring.
+    earlierCalls: map<Node, set<Node>> = {}
   }
   state in Tracking {
     /// The satellites of the CIB.
@@ -155,6 +160,8 @@ machine RemoteNodes {
     capable := {}
     agreed := None
     vouched := {}
+    reportedCalls := {}
+    earlierCalls := {}
     cancel gracePeriod
     cancel resumeDelay
     cancel switchOffExpiry
@@ -162,9 +169,15 @@ machine RemoteNodes {
 
   on Synchronized(cluster) {
     when satellitesOf(cluster) != {} and peers != {} else "the CIB has no satellites, or the ring has ended"
+    reportedCalls := calling & satellitesOf(cluster)
+    if reportedCalls != {} {
+      emit Announce(msg: CallsInFlight(ring: current, satellites: reportedCalls))
+    }
     emit Announce(msg: OverdueSatellites(ring: current, satellites: overdue, vetted: vetted))
   }
   on Announced(msg, from) in Dormant {
+    if msg is CallsInFlight(its, calls) and its == current { earlierCalls[from] := calls }
+    if msg is RebootOver(node) { endCall(from, node) }
     when msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers
       else "the message is for another machine, or from an earlier ring"
     vouched := vouched + theirs
@@ -260,6 +273,10 @@ machine RemoteNodes {
         overdue := Some((overdue ?? {}) + satellites & timed)
         awaited := awaited - satellites & timed
       }
+      RebootOver(node) where node in listed => {
+        endCall(from, node)
+        if not isHeld(node) { admit({ node }) }
+      }
       Fenced(node, done, _) where not done and node in turnedAway => admit({ node })
       _ => return
     }
@@ -299,7 +316,7 @@ machine RemoteNodes {
   /// Passes a satellite's delivered report to the controller.
   routine deliverReport(satellite: Node, report: RemoteReport) {
     match report {
-      WholeState(_) where satellite in beingFenced => turnedAway := turnedAway + { satellite }
+      WholeState(_) where isHeld(satellite) => turnedAway := turnedAway + { satellite }
       WholeState(own) where not remoteSessions[satellite].reported => {
         remoteSessions[satellite].reported := true
         unstored := unstored + { satellite }
@@ -362,6 +379,19 @@ machine RemoteNodes {
     requested := now
     announce()
   }
+  on CallFenceAgent(node, action) {
+    if action in { "reboot", "off" } { calling := calling + { node } }
+  }
+  on FenceAgentResult(node) {
+    if node in reportedCalls { emit Announce(msg: RebootOver(node)) }
+    calling := calling - { node }
+    reportedCalls := reportedCalls - { node }
+  }
+  routine endCall(fencer: Node, satellite: Node) {
+    when fencer in earlierCalls else "the member has reported no call"
+    earlierCalls[fencer] := earlierCalls[fencer] - { satellite }
+  }
+  fn isHeld(satellite: Node): bool = satellite in beingFenced or exists _, calls in earlierCalls: satellite in calls
   /// Accepts these satellites again, and starts a new session for each one whose report was not accepted.
   routine admit(satellites: set<Node>) {
     beingFenced := beingFenced - satellites

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'd4a2da009f7be8d32d64e1dcbbcdab8a30542d05aeb01492f0374aa2f72659d1',
+  hash: '85415c68d3705f8763779a031f5b74ee833557c746aa5580e976863b80a639a5',
   config: settings.fields,
   phases: [],
   state: rules.state,

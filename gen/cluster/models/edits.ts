@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '3eff9cded960f045d04731666f955ef64be227a283f01385f2ae30a017bc0643',
+  hash: '965fa18ab73e9187534d33a51f5b407f102b4d5dadf50db8863bdf40294971b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'e65091eaf6846008af6c6127b966bb3bd19c3d1393973c7794f54f384d271adc',
+  hash: '9c7b377eeb5a3b2ca1a97c9c8a21bddc39e45d96e2c9e085d7b2cda3c45b545c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '66c747e2379180ff4441337d72e84dc487484efca7ff1cd4c9c7d684c3092db6',
+  hash: 'bcb8886d58bdb22e6c5cd365406da0a2f35da4b3d813a9afe90df079fc4a1f63',
   config: settings.fields,
   phases: [],
   state: rules.state,

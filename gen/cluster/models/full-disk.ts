@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'd65bb0edd071adeba0a24280fb86207cd73964cc33a0c5adbf700e027262e95c',
+  hash: '28e8c13fc238f427730da10fc21f46678ec7b7d7c69c583d5610ae7238861b51',
   config: settings.fields,
   phases: [],
   state: rules.state,

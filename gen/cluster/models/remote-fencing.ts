@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'be6ccc414cfe8ddbce60be96c3698143e548fccb523a0e8a990f7bcb3b275e15',
+  hash: 'e27a2207deededc46bdf8315d633c2821bc4b123174046ceacb8e8741400c2e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

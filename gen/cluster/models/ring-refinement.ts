@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '16bd6a01963e71d14ed6bd618eaefe5f2af23ab67ed17a11f6aceb04b1b95ea3',
+  hash: '80bc211466bcea87d7cdf69710d5ae7f44166bee24320f4634b28293654a9858',
   config: settings.fields,
   phases: [],
   state: rules.state,

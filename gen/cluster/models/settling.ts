@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'ff4e1d36a56b0623a1d23aac57c59c08f04add348f8c1fc9bcf1ca68bb87a6ba',
+  hash: '9ac8696a06945411f662da66a9fbb626b777021f6cd93e375f0f16dcebbc7143',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '51e1a0a720bb2429f05b656b84df5e35fc2efbbb8f5bb127425dab43b27677b3',
+  hash: '62f08bc71650d992081b4370fd2a386e876610dc80a5b5388b617a6362aa2789',
   config: settings.fields,
   phases: [],
   state: rules.state,

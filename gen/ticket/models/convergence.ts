@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '691cac38356376c9b72ce1168b831f65704f782fb10c882f54cbe632e838b3c5',
+  hash: '3f3c9b9003d96c91d4ec8d88fd819a2a19caf99b3507e3da553551b64ae3ed39',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'ab9223e65ba8a54896d69f6c27a3ed7701cc2c5aae7227b9082116b28087441d',
+  hash: 'c753ac990978f580c4d88c55717da0ee88181f969afb5c9c5e0c442e151fbf9a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2,7 +2,7 @@
 
 use cluster/properties: ActiveOnce, FencedIsOff
 use cluster/fencer: CallFenceAgent, FenceAgentResult
-use cluster/models/abstract-ring: DaemonExited, Carry, Ordered
+use cluster/models/abstract-ring: DaemonExited, Carry, Mend, Tear, Ordered
 use cluster/models/world: Command, OperatorRequest
 use cluster/models/remote: RemoteRules
 use cluster/models/remote-world: OnSatellite, Isolate, Reconnect
@@ -33,6 +33,28 @@ model RemoteFencedOnce of RemoteRules {
   always fencedOnce: DeviceSuccess.calls <= 1
   sometimes returns: exists m in members: 1 in m.turnedAway
   expect holds, distinct 9_127
+}
+
+/// Only the fencer sees the grace period end before the ring breaks, so the next ring gives the satellite a new one.
+/// The satellite is not used while a member waits for the device.
+model RemoteFencedAcrossRings of RemoteRules {
+  nodes members { RoomPort { lagging: true } }
+  world {
+    gone after DaemonExited
+    timers early <= 0
+    schedule {
+      run Isolate at 1
+      run Tear(alone: 3) at 2
+      run Mend at 2
+      run Reconnect at 1
+    }
+  }
+  within tenures: forall m in members: m.serial <= 4
+  always notWhileCalled:
+    forall m in members: 1 in m.calling and m.Controller.phase == Acting implies 1 not in m.Controller.online
+  sometimes reported: exists m in members: m.earlierCalls != {}
+  always eventually recovers: forall m in members: m.calling == {}
+  expect holds, distinct 349_235
 }
 
 /// An operator fences the satellite, which reconnects during the device call, and is then switched off. Its repeated fencing has no

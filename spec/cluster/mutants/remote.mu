@@ -3,7 +3,7 @@
 use cluster/controller: Controller
 use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
-use cluster/models/remote-fencing: RemoteFencedAgain, RemoteFencedOnce
+use cluster/models/remote-fencing: RemoteFencedAcrossRings, RemoteFencedAgain, RemoteFencedOnce
 use cluster/remote-nodes: RemoteNodes
 use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteReturnsAfterOrder,
   RemoteUnrelated
@@ -52,8 +52,14 @@ mutant RemoteFencedLate of Fencer on RemoteReturnsAfterOrder {
 
 /// A satellite is accepted while a device reboots it, so it is lost and fenced a second time.
 mutant AcceptsSatelliteBeingFenced of RemoteNodes on RemoteFencedOnce {
-  change `where satellite in beingFenced` to `where false`
+  change `where isHeld(satellite)` to `where false`
   caught by fencedOnce
+}
+
+/// A new ring forgets the call in flight, and accepts the satellite before the device has switched it off.
+mutant ForgetsEarlierCalls of RemoteNodes on RemoteFencedAcrossRings {
+  change `earlierCalls[from] := calls` to ``
+  caught by notWhileCalled
 }
 
 /// A satellite exits without stopping its resources.
