@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f8bc301ff500ac756590e31bdbde298414d09bd75c0334652793885a56edf933',
+  hash: 'f28a99c5db2c03513aab2f5724a52d4891064a66fb7b3ce4f9f6d515a9d3326f',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -251,6 +251,7 @@ import {
   type Step,
   StepShape,
   canonicalSteps,
+  clearingsIn,
   fencingIn,
   hostOf,
   isUnblocked,
@@ -408,10 +409,10 @@ const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place'
 const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
 const CancelJob$ = maker<Directive>('kind', 'job')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
-const ForgiveFailures$ = maker<Directive>('kind', 'name')
 const Departing$ = maker<Departing>('kind', 'vacant')
 const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
+const ForgiveFailures$ = maker<Directive>('kind', 'name')
 const ForgetHistory$ = maker<Directive>('kind', 'name')
 const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
 
@@ -776,13 +777,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:185 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(173, probes)
+  state.inherited = x.wrote(175, probes)
 }
 
 /** spec/cluster/controller.mu:186 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(174, alter(state.replica, { cluster }))
+  state.replica = x.wrote(176, alter(state.replica, { cluster }))
 }
 
 /**
@@ -792,15 +793,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(175, emptySet<NodeId>())
+  state.members = x.wrote(177, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(176, installed)
-  state.members = x.wrote(177, all)
+  state.ring = x.wrote(178, installed)
+  state.members = x.wrote(179, all)
 }
 
 /**
@@ -811,11 +812,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    178,
+    180,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(179, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(181, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -828,9 +829,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(180, now !== state.quorate)) return x.refuse(180) // the value is unchanged
-  state.quorate = x.wrote(181, now)
-  if (x.asked(182, has(keysOf(state.reports), self))) {
+  if (!x.asked(182, now !== state.quorate)) return x.refuse(182) // the value is unchanged
+  state.quorate = x.wrote(183, now)
+  if (x.asked(184, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -840,9 +841,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    183,
+    185,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(183)
+  )) return x.refuse(185)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -855,12 +856,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(184, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(185, put(state.reports, from2, report))
-        if (x.asked(186, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(186, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(187, put(state.reports, from2, report))
+        if (x.asked(188, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(187, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(189, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -868,16 +869,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(188, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(189, union(state.doubts, resources))
+      if (x.asked(190, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(191, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(190, has(keysOf(state.reports), from2))) {
+      if (x.asked(192, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          191,
+          193,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '199:53'), { quorate: now })),
         )
         break matched
@@ -885,9 +886,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(192, has(keysOf(state.reports), from2))) {
+      if (x.asked(194, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          193,
+          195,
           put(
             state.reports,
             from2,
@@ -901,9 +902,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(194, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(196, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          195,
+          197,
           put(
             state.reports,
             from2,
@@ -920,23 +921,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(196, from2 === self)) {
-          state.fenced = x.wrote(197, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(198, from2 === self)) {
+          state.fenced = x.wrote(199, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(198, same(theirs3, state.ring))) {
+      if (x.asked(200, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(199, same(theirs4, state.ring))) {
-        if (x.asked(200, fencer === self)) {
+      if (x.asked(201, same(theirs4, state.ring))) {
+        if (x.asked(202, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -944,7 +945,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(201, has(keysOf(state.reports), from2))) {
+      if (x.asked(203, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -975,14 +976,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(202, done2)) {
+      if (x.asked(204, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(203, done3)) {
+      if (x.asked(205, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -994,9 +995,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(204, has(keysOf(state.reports), from2))) {
+      if (x.asked(206, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          205,
+          207,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '227:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1005,15 +1006,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(206, same(theirs, state.ring))) {
+      if (x.asked(208, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(207, same(theirs2, state.ring))) {
-        if (x.asked(208, fencer === self)) {
+      if (x.asked(209, same(theirs2, state.ring))) {
+        if (x.asked(210, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1021,18 +1022,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(209, has(keysOf(state.reports), from2))) {
+      if (x.asked(211, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(210, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(212, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        211,
+        213,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1040,8 +1041,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(212, false)
-      state.fresh = x.wrote(213, false)
+      state.waits = x.wrote(214, false)
+      state.fresh = x.wrote(215, false)
       break matched
     }
     {
@@ -1060,12 +1061,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    214,
+    216,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(214)
-  state.own = x.wrote(215, afterResult(x, state.own, job, ending))
+  )) return x.refuse(216)
+  state.own = x.wrote(217, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1075,32 +1076,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(216, done2 && action !== 'on')) {
-    state.fenced = x.wrote(217, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(218, done2 && action !== 'on')) {
+    state.fenced = x.wrote(219, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(218, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(220, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(219, has(state.rebooting, node) && has(state.members, node))) return x.refuse(219)
+  if (!x.asked(221, has(state.rebooting, node) && has(state.members, node))) return x.refuse(221)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(220, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(222, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(221, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(223, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1110,7 +1111,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(222, size(state.members) !== 0 && self === min(state.members, '263:36'))) return x.refuse(222)
+  if (!x.asked(224, size(state.members) !== 0 && self === min(state.members, '263:36'))) return x.refuse(224)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1134,7 +1135,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(223, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(225, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1145,14 +1146,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(224, !has(online(x), node2))) {
+      if (x.asked(226, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(225, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(227, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1172,7 +1173,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(226, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(228, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1180,16 +1181,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:76 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(227, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(229, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    228,
+    230,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(229, state.phase === 'Acting')) {
+  if (x.asked(231, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1197,18 +1198,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:82 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(230, !same(written, state.attributes))) return x.refuse(230) // nothing has changed
+  if (!x.asked(232, !same(written, state.attributes))) return x.refuse(232) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(231, written)
+  state.attributes = x.wrote(233, written)
   // the first transition on this ring will use them
-  if (!x.asked(232, state.phase === 'Acting')) return x.refuse(232)
+  if (!x.asked(234, state.phase === 'Acting')) return x.refuse(234)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(233, completing)
+  state.restarting = x.wrote(235, completing)
   afterEvent(x)
 }
 
@@ -1218,7 +1219,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const before2 = state.replica.cluster.cib
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(234, state.phase === 'Acting')) return x.refuse(234)
+  if (!x.asked(236, state.phase === 'Acting')) return x.refuse(236)
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
@@ -1226,7 +1227,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        235,
+        237,
         put(
           state.reports,
           n,
@@ -1259,7 +1260,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    236,
+    238,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1280,9 +1281,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(237, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(239, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(238, true)
+  state.held = x.wrote(240, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1293,10 +1294,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(239, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(239)
+  if (!x.asked(241, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(241)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    240,
+    242,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1312,7 +1313,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      241,
+      243,
       hostOf(
         valueAt(
           state.steps,
@@ -1325,7 +1326,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(242, true)
+  state.held = x.wrote(244, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1336,11 +1337,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    243,
+    245,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    244,
+    246,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1364,19 +1365,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(245, state.held || !same(without2, state.unheard))) return x.refuse(245)
-  if (x.asked(246, !same(without2, state.unheard))) {
+  if (!x.asked(247, state.held || !same(without2, state.unheard))) return x.refuse(247)
+  if (x.asked(248, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(247, false)
-  state.unheard = x.wrote(248, without2)
+  state.held = x.wrote(249, false)
+  state.unheard = x.wrote(250, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(249, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(249) // the request is not a shutdown
+  if (!x.asked(251, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(251) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1389,7 +1390,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(250, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(252, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1402,7 +1403,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(251, id === shutdownBarrierId)) return x.refuse(251) // the answer is for the runtime
+  if (!x.asked(253, id === shutdownBarrierId)) return x.refuse(253) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -2075,20 +2076,24 @@ function advance(x: ControllerWork): void {
   if (x.asked(85, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(86, state.stale && (!underWay(x) || mayRunWithoutTicket(state.replica.cluster.cib)))) {
+  if (x.asked(86, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  if (x.asked(87, state.stale)) {
-    state.due = x.wrote(88, emptySet<number>())
-    state.backlog = x.wrote(89, emptyMap<number, List<number>>())
+  for (let turn = 0; x.asked(87, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:61:5')
+    computeTransition(x)
   }
-  if (!x.asked(90, !state.stale)) return // actions are in flight
+  if (x.asked(88, state.stale)) {
+    state.due = x.wrote(89, emptySet<number>())
+    state.backlog = x.wrote(90, emptyMap<number, List<number>>())
+  }
+  if (!x.asked(91, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn = 0; x.asked(91, size(next) !== 0); turn++) {
-    round(turn, 100000, 'spec/cluster/controller/transition.mu:70:5')
+  for (let turn2 = 0; x.asked(92, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:69:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2101,7 +2106,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:75:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:74:39')),
         ] as const
       ),
     ),
@@ -2110,7 +2115,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:88)
+ * (spec/cluster/controller/transition.mu:87)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2119,13 +2124,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(92, emptySet<number>())
+  state.due = x.wrote(93, emptySet<number>())
   if (x.asked(
-    93,
+    94,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:91:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:90:71').begun
       ),
   )) {
     return next
@@ -2133,14 +2138,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:100) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:99) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:101:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:100:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(94, isFull(x, h))) {
-        state.backlog = x.wrote(95, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(95, isFull(x, h))) {
+        state.backlog = x.wrote(96, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2151,54 +2156,54 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:108) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:107) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:109:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:110:54'))
-  for (let turn = 0; x.asked(96, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:110:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:108:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:109:54'))
+  for (let turn = 0; x.asked(97, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:109:5')
     if (x.asked(
-      97,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:112:10')) &&
+      98,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:111:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:112:41'),
-          'spec/cluster/controller/transition.mu:112:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:111:41'),
+          'spec/cluster/controller/transition.mu:111:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:112:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:111:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    98,
+    99,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:119) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:118) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(99, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(100, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      100,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:122:39')),
+      101,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:121:39')),
     )
-    state.steps = x.wrote(101, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(102, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:135)
+ * (spec/cluster/controller/transition.mu:134)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:136:5')
+  for (let turn = 0; x.asked(103, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:135:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2207,7 +2212,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:143)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:142)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2218,7 +2223,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:148:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:147:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2229,12 +2234,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:156)
+ * (spec/cluster/controller/transition.mu:155)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(103, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(104, requests)
+  if (!x.asked(104, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(105, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2242,7 +2247,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:180)
+ * (spec/cluster/controller/transition.mu:179)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2253,145 +2258,154 @@ function computeTransition(x: ControllerWork): void {
   const assumed = assumingPromoted(cib)
   const transition = scheduleWithoutDeadlock(urgent ? assumingActive(assumed) : assumed)
   const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
+  const clearings = urgent ? emptyMap<number, Step>() : clearingsIn(all, state.replica.cluster.cib)
+  for (const s of clearings.values) {
+    const it = s.deed
+    if (it.kind === 'Forgives') {
+      const { host: h, name: name2 } = it
+      clearFailCount(x, h, name2)
+    } else {}
+  }
+  if (!x.asked(106, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    105,
-    !urgent || state.waits || pairs(next).some(([id, s]) => id >= 0 && !same(s.deed, Passes$({ kind: 'Passes' }))),
+    107,
+    !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(106, false)
-  state.restarting = x.wrote(107, emptySet<number>())
-  state.steps = x.wrote(108, next)
-  if (x.asked(109, state.waits)) {
-    state.steps = x.wrote(110, withoutStartupFencing(state.steps, cib))
+  state.stale = x.wrote(108, false)
+  state.restarting = x.wrote(109, emptySet<number>())
+  state.steps = x.wrote(110, next)
+  if (x.asked(111, state.waits)) {
+    state.steps = x.wrote(112, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(111, size(away) !== 0)) {
-    state.steps = x.wrote(112, independentOf(state.steps, transition.work, away))
+  if (x.asked(113, size(away) !== 0)) {
+    state.steps = x.wrote(114, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(113, !urgent)) {
-    state.steps = x.wrote(114, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(115, !urgent)) {
+    state.steps = x.wrote(116, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(115, urgent || size(state.steps) < count)
+  state.partial = x.wrote(117, urgent || size(state.steps) < count)
   const deferred = without(
-    setOf<number>(all.values.map(s2 => s2.action)),
-    setOf<number>(pairs(state.steps).filter(([id2, s3]) => id2 >= 0).map(([id2, s3]) => s3.action)),
+    setOf<number>(all.values.map(s3 => s3.action)),
+    setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(116, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(117, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(118, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(119, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(118, !state.partial)) {
-    state.steps = x.wrote(119, withReprobes(state.steps, transition.work, state.doubted))
-  }
-  if (x.asked(120, !urgent)) {
-    state.steps = x.wrote(121, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(120, !state.partial)) {
+    state.steps = x.wrote(121, withReprobes(state.steps, transition.work, state.doubted))
   }
   if (x.asked(122, !urgent)) {
-    state.steps = x.wrote(123, withTargetsPrepared(state.steps, transition.work))
+    state.steps = x.wrote(123, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  state.exposed = x.wrote(124, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(125, indexOf(state.steps))
-  state.due = x.wrote(126, keysOf(state.steps))
-  state.backlog = x.wrote(127, emptyMap<number, List<number>>())
-  state.routes = x.wrote(128, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(129, unabortable(state.steps, transition.work))
+  if (x.asked(124, !urgent)) {
+    state.steps = x.wrote(125, withTargetsPrepared(state.steps, transition.work))
+  }
+  state.exposed = x.wrote(126, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(127, indexOf(state.steps))
+  state.due = x.wrote(128, keysOf(state.steps))
+  state.backlog = x.wrote(129, emptyMap<number, List<number>>())
+  state.routes = x.wrote(130, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(131, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    130,
+    132,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(131, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(132, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:213:10') && !done2)) {
+    state.vacant = x.wrote(133, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(134, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:217:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(133, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(134, true)
-  }
-  if (x.asked(135, stopsSurplusInstance(transition))) {
+  if (x.asked(135, handsOver(transition.work, state.steps))) {
     state.partial = x.wrote(136, true)
   }
-  const h = place(x)
-  if (h === null) {
-    state.barred = x.wrote(137, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(138, size(state.remotes) !== 0)) {
+  if (x.asked(137, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(138, true)
+  }
+  const h2 = place(x)
+  if (h2 === null) {
+    state.barred = x.wrote(139, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(140, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(139, barredOn(transition.work, h))
-    x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster, place: state.replica.place, deferred }))
+    state.barred = x.wrote(141, barredOn(transition.work, h2))
+    x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:253)
+ * (spec/cluster/controller/transition.mu:257)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:255:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:259:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(140, has(state.remotes, h))) {
+  if (x.asked(142, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(141, route !== null)) {
-    state.doubted = x.wrote(142, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(143, route !== null)) {
+    state.doubted = x.wrote(144, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(143, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(145, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        144,
+        146,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:264:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:268:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(145, h === place(x))) return // another node runs it
-  state.own = x.wrote(146, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(147, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(147, h === place(x))) return // another node runs it
+  state.own = x.wrote(148, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(149, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:275)
+ * (spec/cluster/controller/transition.mu:279)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:276:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:280:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:278:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:282:59'))
         : false,
   )
-  if (x.asked(148, hostOf(step) === null || unreachable)) {
+  if (x.asked(150, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(149, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(151, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      150,
+      152,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:285:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:289:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(151, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(153, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2404,21 +2418,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(152, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(153, withoutMonitor(state.own, job2))
+      if (!x.asked(154, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(155, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(154, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(155, true)
+      if (x.asked(156, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(157, true)
       }
-      setHostHistory(x, h3, withFailuresCleared(hostHistory(x, h3), name2))
-      commandSatellite(x, h3, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-      if (x.asked(156, h3 === place(x))) {
-        state.own = x.wrote(157, withFailuresCleared(state.own, name2))
-      }
+      clearFailCount(x, h3, name2)
       break matched
     }
     if (it2.kind === 'Forgets') {
@@ -2452,8 +2462,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:319:52')),
-                'spec/cluster/controller/transition.mu:319:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:321:52')),
+                'spec/cluster/controller/transition.mu:321:9',
               ),
             }),
           }),
@@ -2473,36 +2483,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:330 */
+/** spec/cluster/controller/transition.mu:332 */
+function clearFailCount(x: ControllerWork, host: number, name2: string): void {
+  const { state } = x
+  setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
+  commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
+  if (x.asked(166, host === place(x))) {
+    state.own = x.wrote(167, withFailuresCleared(state.own, name2))
+  }
+}
+
+/** spec/cluster/controller/transition.mu:337 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(166, host === place(x))) {
-    state.own = x.wrote(167, withoutHistory(state.own, name2))
+  if (x.asked(168, host === place(x))) {
+    state.own = x.wrote(169, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:338)
+ * (spec/cluster/controller/transition.mu:345)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(168, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(169, true)
+  if (x.asked(170, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(171, true)
   }
   // no monitor is pending
-  if (!x.asked(170, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(172, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(171, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(173, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(172, true)
+          state.partial = x.wrote(174, true)
           break matched
         }
       }
@@ -2618,7 +2638,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:79)
+ * (spec/cluster/controller/transition.mu:78)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -2629,18 +2649,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:97 */
+/** spec/cluster/controller/transition.mu:96 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:127 */
+/** spec/cluster/controller/transition.mu:126 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:130:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:130:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -2648,7 +2668,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:163)
+ * (spec/cluster/controller/transition.mu:162)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -2658,14 +2678,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:170:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:169:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:171:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:170:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:169:7',
+        'spec/cluster/controller/transition.mu:168:7',
       ),
     })
   }
@@ -2674,7 +2694,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:232)
+ * (spec/cluster/controller/transition.mu:236)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2684,16 +2704,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:236 */
+/** spec/cluster/controller/transition.mu:240 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:238:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:242:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:241:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:245:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2701,7 +2721,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:247)
+ * (spec/cluster/controller/transition.mu:251)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2815,172 +2835,174 @@ const sites: readonly Site[] = [
   /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted' },
   /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 58, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
   /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'aborted and not underWay()' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib))' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 63, column: 8, text: 'aborted' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 7, text: 'due := {}', field: 'due' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 67, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 91 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 70, column: 11, text: 'next != []' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 5, text: 'due := {}', field: 'due' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 91, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 94 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 102, column: 21, text: 'isFull(h)' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 102, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 96 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 110, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 115, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 102 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 136, column: 11, text: 'unblockedLasting() != {}' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 157, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 158, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 189, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 5, text: 'steps := next', field: 'steps' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 194, column: 8, text: 'awaitingNodes' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 194, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 195, column: 8, text: 'away != {}' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 197, column: 8, text: 'not urgent' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'doubted != {}' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'not partial' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 202, column: 8, text: 'not urgent' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 10, text: 'vacant[ticket] and not done' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 215, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 44, text: 'partial := true', field: 'partial' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 216, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 43, text: 'partial := true', field: 'partial' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 12, text: 'remotes != {}' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 8, text: 'h in remotes' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 8, text: 'route != None' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 267, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 283, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 285, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 293, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 74, text: 'partial := true', field: 'partial' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 302, column: 12, text: 'Some(h) == place()' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 302, column: 33, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 69, text: 'partial := true', field: 'partial' },
-  /* 161 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 314, column: 29, text: 'exposed' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 43, text: 'Some(h) == place()' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'released := true', field: 'released' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 333, column: 8, text: 'Some(host) == place()' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 333, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 341, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 42, text: 'partial := true', field: 'partial' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 342, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 171 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 344, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 346, column: 9, text: 'partial := true', field: 'partial' },
-  /* 173 */ { kind: 'assign', file, line: 185, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 174 */ { kind: 'assign', file, line: 186, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 184 */ { kind: 'where', file, line: 193, column: 41, text: 'theirs == ring and from in members' },
-  /* 185 */ { kind: 'assign', file, line: 194, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 186 */ { kind: 'if', file, line: 195, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 187 */ { kind: 'if', file, line: 196, column: 12, text: 'members subset keys(reports)' },
-  /* 188 */ { kind: 'where', file, line: 198, column: 40, text: 'theirs == ring' },
-  /* 189 */ { kind: 'assign', file, line: 198, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 190 */ { kind: 'where', file, line: 199, column: 28, text: 'from in keys(reports)' },
-  /* 191 */ { kind: 'assign', file, line: 199, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 192 */ { kind: 'where', file, line: 200, column: 42, text: 'from in keys(reports)' },
-  /* 193 */ { kind: 'assign', file, line: 200, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 194 */ { kind: 'where', file, line: 205, column: 35, text: 'done and from in keys(reports)' },
-  /* 195 */ { kind: 'assign', file, line: 206, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 196 */ { kind: 'if', file, line: 207, column: 12, text: 'from == self' },
-  /* 197 */ { kind: 'assign', file, line: 207, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 198 */ { kind: 'where', file, line: 209, column: 42, text: 'theirs == ring' },
-  /* 199 */ { kind: 'where', file, line: 210, column: 42, text: 'theirs == ring' },
-  /* 200 */ { kind: 'if', file, line: 210, column: 63, text: 'fencer == self' },
-  /* 201 */ { kind: 'where', file, line: 213, column: 30, text: 'from in keys(reports)' },
-  /* 202 */ { kind: 'where', file, line: 223, column: 35, text: 'done' },
-  /* 203 */ { kind: 'where', file, line: 224, column: 34, text: 'done' },
-  /* 204 */ { kind: 'where', file, line: 226, column: 28, text: 'from in keys(reports)' },
-  /* 205 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 206 */ { kind: 'where', file, line: 230, column: 42, text: 'theirs == ring' },
-  /* 207 */ { kind: 'where', file, line: 231, column: 42, text: 'theirs == ring' },
-  /* 208 */ { kind: 'if', file, line: 231, column: 63, text: 'fencer == self' },
-  /* 209 */ { kind: 'where', file, line: 234, column: 30, text: 'from in keys(reports)' },
-  /* 210 */ { kind: 'if', file, line: 236, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 211 */ { kind: 'assign', file, line: 239, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 212 */ { kind: 'assign', file, line: 242, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 213 */ { kind: 'assign', file, line: 243, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 222 */ { kind: 'when', file, line: 263, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 224 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
-  /* 225 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 78, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'phase == Acting' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 99, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 87 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 61, column: 11, text: 'aborted and not underWay()' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 63, column: 7, text: 'due := {}', field: 'due' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 66, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 92 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 69, column: 11, text: 'next != []' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 5, text: 'due := {}', field: 'due' },
+  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 95 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 101, column: 21, text: 'isFull(h)' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 101, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 97 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 109, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 114, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 103 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 135, column: 11, text: 'unblockedLasting() != {}' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 156, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'steps := next', field: 'steps' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 198, column: 8, text: 'awaitingNodes' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 199, column: 8, text: 'away != {}' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'not urgent' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 204, column: 8, text: 'doubted != {}' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 205, column: 8, text: 'not partial' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 8, text: 'not urgent' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not urgent' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 217, column: 10, text: 'vacant[ticket] and not done' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 44, text: 'partial := true', field: 'partial' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 43, text: 'partial := true', field: 'partial' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 12, text: 'remotes != {}' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 8, text: 'h in remotes' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'route != None' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 297, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 74, text: 'partial := true', field: 'partial' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 309, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 312, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 69, text: 'partial := true', field: 'partial' },
+  /* 161 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 316, column: 29, text: 'exposed' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 43, text: 'Some(h) == place()' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 323, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 9, text: 'released := true', field: 'released' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 8, text: 'Some(host) == place()' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 335, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 340, column: 8, text: 'Some(host) == place()' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 348, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 348, column: 42, text: 'partial := true', field: 'partial' },
+  /* 172 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 173 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'partial := true', field: 'partial' },
+  /* 175 */ { kind: 'assign', file, line: 185, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 176 */ { kind: 'assign', file, line: 186, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 186 */ { kind: 'where', file, line: 193, column: 41, text: 'theirs == ring and from in members' },
+  /* 187 */ { kind: 'assign', file, line: 194, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 188 */ { kind: 'if', file, line: 195, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 189 */ { kind: 'if', file, line: 196, column: 12, text: 'members subset keys(reports)' },
+  /* 190 */ { kind: 'where', file, line: 198, column: 40, text: 'theirs == ring' },
+  /* 191 */ { kind: 'assign', file, line: 198, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 192 */ { kind: 'where', file, line: 199, column: 28, text: 'from in keys(reports)' },
+  /* 193 */ { kind: 'assign', file, line: 199, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 194 */ { kind: 'where', file, line: 200, column: 42, text: 'from in keys(reports)' },
+  /* 195 */ { kind: 'assign', file, line: 200, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 196 */ { kind: 'where', file, line: 205, column: 35, text: 'done and from in keys(reports)' },
+  /* 197 */ { kind: 'assign', file, line: 206, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 198 */ { kind: 'if', file, line: 207, column: 12, text: 'from == self' },
+  /* 199 */ { kind: 'assign', file, line: 207, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 200 */ { kind: 'where', file, line: 209, column: 42, text: 'theirs == ring' },
+  /* 201 */ { kind: 'where', file, line: 210, column: 42, text: 'theirs == ring' },
+  /* 202 */ { kind: 'if', file, line: 210, column: 63, text: 'fencer == self' },
+  /* 203 */ { kind: 'where', file, line: 213, column: 30, text: 'from in keys(reports)' },
+  /* 204 */ { kind: 'where', file, line: 223, column: 35, text: 'done' },
+  /* 205 */ { kind: 'where', file, line: 224, column: 34, text: 'done' },
+  /* 206 */ { kind: 'where', file, line: 226, column: 28, text: 'from in keys(reports)' },
+  /* 207 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 208 */ { kind: 'where', file, line: 230, column: 42, text: 'theirs == ring' },
+  /* 209 */ { kind: 'where', file, line: 231, column: 42, text: 'theirs == ring' },
+  /* 210 */ { kind: 'if', file, line: 231, column: 63, text: 'fencer == self' },
+  /* 211 */ { kind: 'where', file, line: 234, column: 30, text: 'from in keys(reports)' },
+  /* 212 */ { kind: 'if', file, line: 236, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 213 */ { kind: 'assign', file, line: 239, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 214 */ { kind: 'assign', file, line: 242, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 215 */ { kind: 'assign', file, line: 243, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 224 */ { kind: 'when', file, line: 263, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 225 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 226 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
+  /* 227 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 78, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'phase == Acting' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 99, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3119,7 +3141,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'ae5a91ae7e3fc4a9b37eb742003ff6061de2654432fe89be8c412f9c90b89522',
+  hash: 'd2180cea3be5ebd8e91e502e14f39d3ff7cbc79df995c547d5cd10957e20216f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -812,7 +812,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '655f1ad89a59dc03f019e417b56e9b12032303154e74a31a7ed643bedb378a06',
+  hash: '0a78bf5047fe28b6c6dfc978fde40a88eb8d28a13db74cd2aac402e1e4c6c5c8',
   config: settings.fields,
   phases: [],
   state: rules.state,

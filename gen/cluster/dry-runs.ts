@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'ebd3b3305bccb608064ba0f41af38e3090b89e23064c72295e2b8c3ac101c4f4',
+  hash: '57a867bf5726ad8c51762831d75397776dbc6a736a33f985110f1e4f1cb506a7',
   config: settings.fields,
   phases: [],
   state: rules.state,

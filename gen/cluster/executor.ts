@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '92924a32a13cbb14967bfd086a3d88392a2e19ad004610141587a226b8972be4',
+  hash: '2f8f545881d5b1b4761660f56cd912d05616276d9c56998ee056daddd4c17f87',
   config: settings.fields,
   phases: [],
   state: rules.state,

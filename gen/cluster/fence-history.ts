@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '4daf987ac6aa14d779ccae86eb73101cde41168edb8e907694bdb3355962d864',
+  hash: 'f69b029f01e2da11c92c01f251ff5885cb6ea68c11f0dcb31c7c94c893e28e1b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'cc853e6d111d786fe64cfcb73c6103b79875d642bd232f601b118f4da7491db1',
+  hash: 'ef3d015c663594798c56bb52ebf4f0ca9767ad047160c32465f0b40f9f285a40',
   config: settings.fields,
   phases: [],
   state: rules.state,

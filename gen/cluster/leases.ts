@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '6947d809e318b7ed60b28814f5e3c0797e44249e656c76edb5e401634b92c4a3',
+  hash: '2f507e7b8260b7018e378f56643cde544bea89c2587dd4a7b342b78c98460229',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '4c81b8a114dfa08c4b58320bb0213933e1c96e6a1f64622f85ad6e1519759782',
+  hash: '71777f23bf8076d22c2deca107ecb23f07ec4b45dfb079a8339d9218ff7540ac',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

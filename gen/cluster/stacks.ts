@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '1f7ae796be979f87efa9f2d4f7f5da3cd9b1e9a18ab6042a03214eb2a3824186',
+  hash: 'c298ff4a21223fafdb6a0f05c94f278cf824d5ef04b1af3e6d64413b02a10fa8',
   config: settings.fields,
   phases: [],
   state: rules.state,

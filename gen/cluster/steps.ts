@@ -11,6 +11,7 @@ import {
   has,
   indices,
   keepKeys,
+  keepPairs,
   keysOf,
   mapValues,
   meets,
@@ -27,6 +28,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { type Job, JobShape, isProbe, mayRun, nodeHistoryOf, runs } from '../cluster/outcomes.ts'
+import { isOnline } from '../cluster/peers.ts'
 import type { Cib, Outcome } from '../policy/cib.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
@@ -52,7 +54,7 @@ import { durationValue } from '../policy/values.ts'
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:13) */
+/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:14) */
 export type Deed =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
@@ -64,7 +66,7 @@ export type Deed =
 
 /**
  * `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
- * that must finish first. (spec/cluster/steps.mu:31)
+ * that must finish first. (spec/cluster/steps.mu:32)
  */
 export type Step = Rec & {
   readonly deed: Deed
@@ -73,7 +75,7 @@ export type Step = Rec & {
   readonly begun: boolean
 }
 
-/** Identifies an action independently of its index. (spec/cluster/steps.mu:65) */
+/** Identifies an action independently of its index. (spec/cluster/steps.mu:66) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -144,12 +146,12 @@ const Job$ = maker<Job>(
 /** The default timeout of an operation, in milliseconds. */
 export const defaultOperationTimeout: number = 20000
 
-/** spec/cluster/steps.mu:33 */
+/** spec/cluster/steps.mu:34 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(runScheduler(cib))
 }
 
-/** Runs the scheduler. (spec/cluster/steps.mu:36) */
+/** Runs the scheduler. (spec/cluster/steps.mu:37) */
 export function runScheduler(cib: Cib): Transition {
   return memoised(
     'cluster/steps.runScheduler',
@@ -160,7 +162,7 @@ export function runScheduler(cib: Cib): Transition {
   )
 }
 
-/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:39) */
+/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:40) */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = unrunnableActions(transition)
   return mapOf<number, Step>(
@@ -168,7 +170,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
       s => [
         s.action,
         Step$({
-          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '43:47')),
+          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '44:47')),
           action: s.action,
           after: toSet(s.inputs),
           begun: false,
@@ -180,7 +182,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 
 /**
  * The actions that wait, directly or indirectly, for an action that is not in the graph.
- * (spec/cluster/steps.mu:54)
+ * (spec/cluster/steps.mu:55)
  */
 export function unrunnableActions(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -189,7 +191,7 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
   )
   const limit = size(transition.synapses)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '57:3')
+    round(turn, limit, '58:3')
     all = union(all, more)
     more = setOf<number>(
       transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
@@ -202,32 +204,32 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
 
 /**
  * The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
- * the actions. (spec/cluster/steps.mu:69)
+ * the actions. (spec/cluster/steps.mu:70)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '71:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '72:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '72:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '73:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '73:12'),
+        valueAt(numbers, a2, '74:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '73:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '74:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:76 */
+/** spec/cluster/steps.mu:77 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '78:20').name,
-    number: itemAt(work.resources, r, '78:52').number,
+    name: itemAt(work.resources, r, '79:20').name,
+    number: itemAt(work.resources, r, '79:52').number,
     key: action.key,
     host: action.host,
   })
@@ -237,21 +239,21 @@ export function identityOf(work: Work_, action: Action): Identity {
 /**
  * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
  * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
- * (spec/cluster/steps.mu:84)
+ * (spec/cluster/steps.mu:85)
  */
 export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
         (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === 'notify') &&
-        itemAt(work.actions, s.action, '90:11').priority === infinity
+        itemAt(work.actions, s.action, '91:11').priority === infinity
     ).map(([id, s]) => id),
   )
 }
 
 /**
  * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
- * (spec/cluster/steps.mu:94)
+ * (spec/cluster/steps.mu:95)
  */
 export function withHostsRemapped(
   steps: SortedMap<number, Step>,
@@ -264,7 +266,7 @@ export function withHostsRemapped(
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '98:59'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '99:59'), job }) }))
           break matched
         }
       }
@@ -276,7 +278,7 @@ export function withHostsRemapped(
   return kept
 }
 
-/** spec/cluster/steps.mu:104 */
+/** spec/cluster/steps.mu:105 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -290,7 +292,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:109 */
+/** spec/cluster/steps.mu:110 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -300,7 +302,7 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:113 */
+/** spec/cluster/steps.mu:114 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -308,7 +310,7 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:117)
+ * (spec/cluster/steps.mu:118)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -330,7 +332,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:127) */
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:128) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -344,29 +346,29 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:133) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:134) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '136:3')
+    round(turn, limit, '137:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:144) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:145) */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '147:3')
+    round(turn, limit, '148:3')
     let before2: SortedSet<number> = emptySet<number>()
     for (const id of more.items) {
-      before2 = union(before2, valueAt(steps, id, '149:41').after)
+      before2 = union(before2, valueAt(steps, id, '150:41').after)
     }
     more = only(without(before2, all), id2 => has(steps, id2))
     all = union(all, more)
@@ -376,7 +378,7 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
 
 /**
  * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:157)
+ * (spec/cluster/steps.mu:158)
  */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
@@ -384,7 +386,7 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:162 */
+/** spec/cluster/steps.mu:163 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -399,7 +401,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
  * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
- * partition, so it is only stopped. (spec/cluster/steps.mu:173)
+ * partition, so it is only stopped. (spec/cluster/steps.mu:174)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -427,12 +429,32 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:192 */
+/** spec/cluster/steps.mu:193 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:195) */
+/**
+ * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
+ * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
+ * (spec/cluster/steps.mu:197)
+ */
+export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  return keepPairs(
+    steps,
+    (id, s) => given(
+      s.deed,
+      it =>
+        it.kind === 'Forgives'
+          ? size(s.after) === 0 &&
+              isOnline(itemAt(cib.nodes, it.host, '203:36')) &&
+              itemAt(cib.nodes, it.host, '203:66').failures.items.some(f => f.name === it.name)
+          : false,
+    ),
+  )
+}
+
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:209) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -456,7 +478,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:205)
+ * (spec/cluster/steps.mu:219)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -477,7 +499,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:219)
+ * find a resource to stop. (spec/cluster/steps.mu:233)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -491,7 +513,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:227 */
+/** spec/cluster/steps.mu:241 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -506,19 +528,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '238:56').name,
+    name: itemAt(work.resources, r, '252:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '239:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '253:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '240:54').name,
+    name: itemAt(work.resources, r, '254:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:249) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:263) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -531,10 +553,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:264 */
+/** spec/cluster/steps.mu:278 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '265:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '266:15')
+  const resource = itemAt(work.resources, r, '279:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '280:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -552,7 +574,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:283)
+ * (spec/cluster/steps.mu:297)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -572,18 +594,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:294)
+ * (spec/cluster/steps.mu:308)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '298:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '312:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '299:19').resource,
+        itemAt(work.actions, s.action, '313:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '300:22').removed &&
-                itemAt(work.resources, topOf(work, it), '300:52').promotable
+            ? itemAt(work.resources, it, '314:22').removed &&
+                itemAt(work.resources, topOf(work, it), '314:52').promotable
             : false,
       )
   )

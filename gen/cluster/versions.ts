@@ -39,19 +39,20 @@ import {
  *
  * Version 4 and all later ones share a group. Each member states its newest version in `RevisionOffer`, the first round of a ring, and
  * the ring uses the lowest of these (`Replicator.protocol`). A later version must keep that round as it is, and may send a new message or
- * decide differently only on a ring that uses it. Nodes can then be upgraded one at a time.
+ * decide differently only on a ring that uses it. It may store what an earlier version cannot read only after a ring with every node of
+ * the cluster has used it. Nodes can then be upgraded one at a time, and go back until the last one has been upgraded.
  */
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:27) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:28) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:29 */
+/** spec/cluster/versions.mu:30 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -140,14 +141,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:38 */
+/** spec/cluster/versions.mu:39 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:42 */
+/** spec/cluster/versions.mu:43 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -155,7 +156,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:46 */
+/** spec/cluster/versions.mu:47 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -187,7 +188,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:57 */
+/** spec/cluster/versions.mu:58 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -202,14 +203,14 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 58, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 39, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 40, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 48, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 52, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 52, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 53, column: 40, text: 'group == unversionedGroup' },
+  /* 0 */ { kind: 'when', file, line: 59, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 40, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 41, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 49, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 53, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 54, column: 40, text: 'group == unversionedGroup' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -222,7 +223,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:31 */
+/** spec/cluster/versions.mu:32 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver,
   emits: Incompatible | Multicast,

@@ -41,7 +41,7 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
-import { type Deed, DeedShape, type Step, StepShape, stepsIn } from '../cluster/steps.ts'
+import { type Deed, DeedShape, type Step, StepShape, clearingsIn, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
 import { type Opposites, oppositesIn } from '../policy/constraints/unowned.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
@@ -141,14 +141,15 @@ export const defaultPromotionScore: number = 5
 /** spec/survival/reaction.mu:36 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
-  const steps = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
+  const all = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
+  const steps = size(clearingsIn(all, cib)) === 0 ? all : clearingsIn(all, cib)
   const quiescent = steps.values.every(s2 => !changesState(s2.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(transition.work, quiescent) })
 }
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:45)
+ * Those are omitted. (spec/survival/reaction.mu:46)
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -156,7 +157,7 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '50:3')
+    round(turn, 100000, '51:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -165,16 +166,16 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:59)
+ * changed to record that. (spec/survival/reaction.mu:60)
  */
 export function withGuestFencing(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '60:16')
+  const action = itemAt(work.actions, id, '61:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:66) */
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:67) */
 export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
@@ -186,7 +187,7 @@ export function changesState(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:73)
+ * (spec/survival/reaction.mu:74)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -194,7 +195,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:77)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:78)
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -207,9 +208,9 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '82:3')
+    round(turn, 100000, '83:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '84:13').deed
+      const action = valueAt(left, id, '85:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -238,7 +239,7 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
 /**
  * Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
  * It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
- * (spec/survival/reaction.mu:103)
+ * (spec/survival/reaction.mu:104)
  */
 export function causesTransition(before2: Cib, result: Round): boolean {
   const cib = result.at.cib
@@ -260,13 +261,13 @@ export function causesTransition(before2: Cib, result: Round): boolean {
     )
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:125) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:126) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:131) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:132) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -310,7 +311,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:164)
+ * (spec/survival/reaction.mu:165)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -318,7 +319,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:167)
+ * (spec/survival/reaction.mu:168)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -348,30 +349,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:185) */
+/** A node's operation history. (spec/survival/reaction.mu:186) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '185:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '186:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:188) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:189) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:192)
+ * (spec/survival/reaction.mu:193)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '193:14')
+  const node = itemAt(cluster2.cib.nodes, h, '194:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '194:3',
+        '195:3',
       ),
     }),
   })
@@ -380,7 +381,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:200)
+ * anonymous clones too. (spec/survival/reaction.mu:201)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -394,29 +395,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:210)
+ * (spec/survival/reaction.mu:211)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '212:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '213:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '214:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '215:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '218:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '219:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:222 */
+/** spec/survival/reaction.mu:223 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -425,11 +426,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '224:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '225:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '223:3',
+        '224:3',
       ),
     }),
   })
@@ -438,7 +439,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:231)
+ * (spec/survival/reaction.mu:232)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -468,7 +469,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:248)
+ * (spec/survival/reaction.mu:249)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -478,11 +479,11 @@ export function keepingReload(own: Own, job: Job): Own {
   return withHistory(own, job, alter(history, { changedSinceStart: 'Reloadable' }))
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:257) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:258) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '259:16')
+    const node = itemAt(cluster2.cib.nodes, h, '260:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -490,7 +491,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '261:7',
+            '262:7',
           ),
         }),
       })
@@ -501,7 +502,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:267)
+ * (spec/survival/reaction.mu:268)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -510,14 +511,14 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '268:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '269:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '270:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '271:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0 || p.permanent
             ),
           ),
         }),
-        '268:3',
+        '269:3',
       ),
     }),
   })
@@ -527,7 +528,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:279)
+ * (spec/survival/reaction.mu:280)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -538,13 +539,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '282:14',
+      '283:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '284:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '285:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '285:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '286:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -552,13 +553,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '286:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '287:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '287:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '288:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score, permanent: false }),
               ),
             }),
-            '286:7',
+            '287:7',
           ),
         }),
       })
@@ -570,7 +571,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:296)
+ * (spec/survival/reaction.mu:297)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -586,11 +587,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '303:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '304:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:307 */
+/** spec/survival/reaction.mu:308 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -2,6 +2,7 @@
 /// graph: an action, and the actions that must finish before it.
 
 use cluster/outcomes: Job, isProbe, mayRun, nodeHistoryOf, runs
+use cluster/peers: isOnline
 use policy/cib: Cib, OpHistoryEntry
 use policy/unpack/failures: operationOptions
 use policy/scheduler: Transition, schedule
@@ -190,6 +191,19 @@ fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState): map<int, 
       )
 }
 fn isDoubtful(outcomes: list<OpHistoryEntry>): bool = mayRun(outcomes) and not runs(outcomes)
+
+/// The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
+/// stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
+fn clearingsIn(steps: map<int, Step>, cib: Cib): map<int, Step> =
+  {
+    id: s
+    for id, s in steps
+    where match s.command {
+      ClearFailCount(h, name) =>
+        s.after == {} and isOnline(cib.nodes[h]) and exists f in cib.nodes[h].failures: f.name == name
+      _ => false
+    }
+  }
 
 /// For each host, the action of the fencing step that has begun.
 fn fencingIn(steps: map<int, Step>): map<int, text> {

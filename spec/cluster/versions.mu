@@ -6,7 +6,8 @@
 ///
 /// Version 4 and all later ones share a group. Each member states its newest version in `RevisionOffer`, the first round of a ring, and
 /// the ring uses the lowest of these (`Replicator.protocol`). A later version must keep that round as it is, and may send a new message or
-/// decide differently only on a ring that uses it. Nodes can then be upgraded one at a time.
+/// decide differently only on a ring that uses it. It may store what an earlier version cannot read only after a ring with every node of
+/// the cluster has used it. Nodes can then be upgraded one at a time, and go back until the last one has been upgraded.
 
 use totem/types: Deliver, Multicast, Regular, SyncDone
 

@@ -4,7 +4,7 @@
 use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
-use cluster/steps: StepCommand, Step, stepsIn
+use cluster/steps: StepCommand, Step, clearingsIn, stepsIn
 use policy/cib: Cib, Promotion
 use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
@@ -35,7 +35,8 @@ type TransitionResult as "Round" = {
 
 fn planOf(cib: Cib): Plan {
   let transition = schedule(cib)
-  let steps = { id: withGuestFencing(transition.work, id, s) for id, s in executableSteps(transition) }
+  let all = { id: withGuestFencing(transition.work, id, s) for id, s in executableSteps(transition) }
+  let steps = if clearingsIn(all, cib) == {} then all else clearingsIn(all, cib)
   let quiescent = forall _, s in steps: not changesState(s.command)
   return Plan(steps: if quiescent then {} else steps, survey: surveyOf(transition.work, quiescent))
 }

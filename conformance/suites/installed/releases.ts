@@ -1,30 +1,76 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { protocolVersion } from '../../../gen/cluster/versions.ts'
 import { memoised } from '../../../src/policy/lookup.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { command } from '../../lab/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 
-const build = `cd "$1"
-  [ ! -e dist/src/cli/main.js ] || exit 0
-  git -C "$2" archive "$3" | tar -x
-  ln -s "$2/node_modules" .
+const build = `[ ! -e dist/src/cli/main.js ] || exit 0
+  git -C "$1" archive "$2" | tar -x
+  ln -s "$1/node_modules" .
   nice npm run build`
 
-/** An earlier commit of this repository, built with today's dependencies. MUSTER_RELEASES names a folder that keeps the builds. */
-export const release: (commit: string) => Promise<Stack> = memoised(async (commit: string) => {
+/** The folder of an earlier commit of this repository, built with today's dependencies. MUSTER_RELEASES names a folder that keeps the builds. */
+export const builtRelease: (commit: string) => Promise<string> = memoised(async (commit: string) => {
   const folder = path.join(process.env.MUSTER_RELEASES ?? temporaryFolder(), commit)
-  const script = `mkdir -p "$1"; ${build}`
-  const { ok, output } = await command(
-    ['bash', '-eo', 'pipefail', '-c', script, 'bash', folder, packageRoot(), commit],
-    900,
-  )
-  if (!ok) throw new Error(`${commit} cannot be built from this repository's history: ${output}`)
-  // `muster conform` checks a run by the specs of one release.
-  return muster(commit, folder, `${commit}.jsonl`)
+  await runIn(folder, build, commit)
+  return folder
 })
+
+/** Its nodes have traces of their own, since `muster conform` checks a run by the specs of one release. */
+export async function release(commit: string): Promise<Stack> {
+  return muster(commit, await builtRelease(commit), `${commit}.jsonl`)
+}
+
+/** What a node of `builtSuccessor` logs when it receives the new message, before the sender's id. */
+export const greeting = 'greeting from node'
+
+/** The changes by which a later release adds a message to the controllers' protocol: a file, a text in it, and its replacement. */
+const newMessage: readonly (readonly [string, string, string])[] = [
+  [
+    'spec/cluster/versions.mu',
+    `protocolVersion: int = ${protocolVersion}`,
+    `protocolVersion: int = ${protocolVersion + 1}`,
+  ],
+  ['spec/cluster/messages.mu', '  | HasDigest', '  | Greeting\n$&'],
+  [
+    'spec/cluster/replication.mu',
+    '        if allHaveIt() {',
+    `        if protocol > ${protocolVersion} { emit Announce(msg: Greeting) }\n$&`,
+  ],
+  [
+    'src/runtime/resources/versions.ts',
+    'handlerFor: kind => (',
+    `$&kind === 'Announced' ? ({ word, from }: any) => word.kind === 'Greeting' && log('version', '${greeting} ' + from) : `,
+  ],
+]
+
+/** The folder of this checkout as a later release would be, with one more message in the next version of the protocol. */
+export async function builtSuccessor(): Promise<string> {
+  const folder = temporaryFolder()
+  await runIn(
+    folder,
+    'cp -a "$1"/{dist,gen,spec,src,conformance,package.json,tsconfig.json} .; ln -s "$1/node_modules" .',
+  )
+  for (const [file, text, replacement] of newMessage) {
+    const before = readFileSync(path.join(folder, file), 'utf8')
+    if (!before.includes(text)) throw new Error(`${file} no longer has the text ${text}`)
+    writeFileSync(path.join(folder, file), before.replace(text, replacement))
+  }
+  await runIn(folder, 'nice npm run gen; nice npm run build')
+  return folder
+}
+
+/** Runs a script with this checkout as `$1`. */
+async function runIn(folder: string, script: string, ...more: readonly string[]): Promise<void> {
+  mkdirSync(folder, { recursive: true })
+  const words = ['env', '-C', folder, 'bash', '-eo', 'pipefail', '-c', script, 'bash', packageRoot(), ...more]
+  const { ok, output } = await command(words, 900)
+  if (!ok) throw new Error(`the build in ${folder} has failed: ${output}`)
+}
 
 function temporaryFolder(): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-release-'))

@@ -2,13 +2,12 @@ import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf } from '../../lab/hosts/lab.ts'
 import { reloadOverSocket } from '../../lab/hosts/muster.ts'
+import { builtRelease } from '../installed/releases.ts'
 import { address, type Configuration, otherAddress, web } from '../services/cib.ts'
-import { type Cluster, namesOf } from '../services/cluster.ts'
+import { Cluster, namesOf } from '../services/cluster.ts'
 import { placements } from '../services/history.ts'
 import type { Scenario } from '../services/scenario.ts'
-
-/** The last of four hosts. */
-export const satelliteId = 4
+import { satelliteId, withSatellite } from './stack.ts'
 
 function configuration(ip: string = address): Configuration {
   return { ...web(satelliteId, ip), satellites: [satelliteId], options: { 'satellite-grace': '10s' } }
@@ -145,4 +144,29 @@ const neverSeen: Scenario = {
   },
 }
 
-export const scenarios: readonly Scenario[] = [parentThenSatellite, isolated, operated, neverSeen]
+/** The manual's upgrade in maintenance mode, from the first release that ran resources on satellites. */
+const upgraded: Scenario = {
+  name: 'upgrade_dc21f0e0',
+  nodes: [4],
+  run: async cluster => {
+    const { first, last, others, hosts } = cluster
+    const old = new Cluster(cluster.lab, withSatellite('earlier', await builtRelease('dc21f0e0'), 'earlier.jsonl'))
+    const given = configuration()
+    await up(old)
+    await old.replace({ ...given, options: { ...given.options, 'maintenance-mode': true } })
+    await idle(old, first, hosts)
+    await old.stop(last)
+    await Promise.all(others.map(host => old.stop(host)))
+    await cluster.start(...hosts)
+    await idle(cluster, first, hosts)
+    await cluster.replace(given)
+    await idle(cluster, first, hosts)
+    expectUntouched(cluster)
+
+    await cluster.powerOff(last)
+    await cluster.served(...others)
+    return { fenced: [last] }
+  },
+}
+
+export const scenarios: readonly Scenario[] = [parentThenSatellite, isolated, operated, neverSeen, upgraded]

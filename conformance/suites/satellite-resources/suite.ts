@@ -1,8 +1,7 @@
-import { muster } from '../../lab/hosts/muster.ts'
-import type { Stack } from '../../lab/hosts/stack.ts'
 import { labSuite } from '../services/lab-suite.ts'
 import type { SuiteResult } from '../suite.ts'
-import { satelliteId, scenarios } from './scenarios.ts'
+import { scenarios } from './scenarios.ts'
+import { withSatellite } from './stack.ts'
 
 /** Debian's IPaddr2 and nginx on a satellite of three ring nodes, seen by the lab's observer. */
 export function satelliteResources(): Promise<SuiteResult> {
@@ -13,23 +12,6 @@ export function satelliteResources(): Promise<SuiteResult> {
     labs: 1,
     defaultScenarios: 'parent-then-satellite',
     nightlyStacks: 'muster',
-    musterOf: withSatellite,
+    musterOf: (name, checkout) => withSatellite(name, checkout),
   })
-}
-
-function withSatellite(name: string, checkout: string): Stack {
-  const ring = muster(name, checkout)
-  const satellite = [process.execPath, `${checkout}/dist/src/cli/main.js`, 'satellite', '--resources']
-  const files = [
-    '--config',
-    '/etc/corosync/corosync.conf',
-    '--state',
-    '/var/lib/muster',
-    '--trace',
-    '/var/log/trace.jsonl',
-  ]
-  return {
-    ...ring,
-    start: host => (host.id === satelliteId ? host.daemon('muster', ...satellite, ...files) : ring.start(host)),
-  }
 }

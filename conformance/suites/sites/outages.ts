@@ -10,8 +10,8 @@ async function stop(sites: Sites, host: Host, daemon: string): Promise<void> {
   await sites.until(`${daemon} on ${host.name} has exited`, () => !host.runs(daemon))
 }
 
-async function maintenance(sites: Sites, value: 'on' | 'off'): Promise<void> {
-  const change = () => sites.a.run(...sites.cli, 'resources', '--state', '/var/lib/muster', '--maintenance', value)
+async function maintenance(sites: Sites, value: 'on' | 'off', host: Host = sites.a): Promise<void> {
+  const change = () => host.run(...sites.cli, 'resources', '--state', '/var/lib/muster', '--maintenance', value)
   await sites.until(`maintenance is ${value}`, async () => (await change()).ok)
 }
 
@@ -48,17 +48,25 @@ async function upgradeSteps(sites: Sites): Promise<void> {
     await maintenance(sites, 'on')
     await stop(sites, a, 'muster')
     await a.signal('member', 'TERM')
-    await sites.until('the member waits', async () => (await sites.status(a))?.releasing)
-    await stop(sites, a, 'member')
+    await sites.until('the member waits or exits', async () => !a.runs('member') || (await sites.status(a))?.releasing)
+    if (a.runs('member')) await stop(sites, a, 'member')
     await stop(sites, arbitrator, 'member')
     await sites.stays(takeover)
+    for (const host of [a, arbitrator]) sites.upgrade(host)
     await sites.startMember(arbitrator)
     await sites.stackOf(a).start(a)
     await sites.startMember(a)
     await sites.until('the cluster has the ticket again', async () => (await sites.status(a))?.committed)
     await maintenance(sites, 'off')
+    await maintenance(sites, 'on', b)
+    await stop(sites, b, 'muster')
+    sites.upgrade(b)
+    await sites.stackOf(b).start(b)
+    await maintenance(sites, 'off', b)
     await sites.startMember(b)
   })
+  for (const host of [a, b])
+    sites.expect(`no resource on ${host.name} was stopped`, !host.log('agent-calls').includes('\tstop\t'))
   await a.powerOff()
   await sites.runsAt([b])
 }
@@ -110,6 +118,7 @@ export const outageScenarios: Readonly<Record<string, Scenario>> = {
   shutdown_in_maintenance: { play: shutdownInMaintenance },
   floating_in_maintenance: { play: floatingInMaintenance, floating: true, nodes: 2, fencing: false },
   upgrade_steps: { play: upgradeSteps },
+  upgrade_from_dc21f0e0: { play: upgradeSteps, earlier: 'dc21f0e0' },
   missed_revoke: { play: missedRevoke },
   reboot_without_node: { play: rebootWithoutNode },
   cluster_shut_down: { play: clusterShutDown },

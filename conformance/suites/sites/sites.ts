@@ -11,6 +11,7 @@ import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
+import { builtRelease } from '../installed/releases.ts'
 import { cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
 
 /** The layout of the first site. The second site is one Muster node. */
@@ -24,6 +25,8 @@ export interface Layout {
   readonly memberByHand?: boolean
   readonly fencing?: boolean
   readonly manual?: boolean
+  /** The commit of the release that each host runs until it is upgraded. */
+  readonly earlier?: string
   /** The CIB of both sites, in place of the one with `shop`. */
   readonly cib?: string
 }
@@ -51,6 +54,8 @@ export class Sites {
   readonly #layout: Layout
   readonly #muster: Stack
   readonly #checkout: string
+  /** The hosts that run an earlier release, with its folder. */
+  readonly #outdated = new Map<Host, string>()
 
   constructor(folder: string, checkout: string, layout: Layout) {
     const { nodes = 1 } = layout
@@ -86,7 +91,11 @@ export class Sites {
     mkdirSync(path.join(this.lab.folder, 'ocf/muster'))
     if (this.#layout.stack === 'pacemaker')
       symlinkSync(this.memberAgent, path.join(this.lab.folder, 'ocf/muster/TicketMember'))
-    for (const host of this.lab.hosts) await this.boot(host)
+    const earlier = this.#layout.earlier && (await builtRelease(this.#layout.earlier))
+    for (const host of this.lab.hosts) {
+      if (earlier) this.#outdated.set(host, earlier)
+      await this.boot(host)
+    }
     await this.startClusters()
     await this.until('both clusters run', () => this.lab.active('other').length === 2)
     await configure?.()
@@ -109,7 +118,14 @@ export class Sites {
     return this.first.find(one => this.lab.active(floatingAddress).includes(one.name)) ?? this.a
   }
 
+  /** From their next start, the daemons of the host are those of this checkout. */
+  upgrade(host: Host): void {
+    this.#outdated.delete(host)
+  }
+
   stackOf(host: Host): Stack {
+    const earlier = this.#outdated.get(host)
+    if (earlier) return muster('earlier', earlier, null)
     return this.#layout.stack === 'pacemaker' && this.first.includes(host) ? pacemaker : this.#muster
   }
 
@@ -131,6 +147,8 @@ export class Sites {
   async startMember(host: Host): Promise<void> {
     const cib = this.stackOf(host) === pacemaker ? [] : ['--cib', '/var/lib/muster']
     const options = ['--config', '/run/lab/booth.conf', '--registry', '--state', memberState, ...cib]
+    const earlier = this.#outdated.get(host)
+    if (earlier) return this.awaitMember(host, process.execPath, `${earlier}/dist/src/cli/main.js`, 'node', ...options)
     await this.awaitMember(host, ...this.cli, 'node', ...options, '--trace', '/var/log/member.jsonl')
   }
 

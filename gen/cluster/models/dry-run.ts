@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '85415c68d3705f8763779a031f5b74ee833557c746aa5580e976863b80a639a5',
+  hash: 'b4d367894bbed6d5e50b7a31b8ad292d297763fc1adb9dbd182e716bcac7829b',
   config: settings.fields,
   phases: [],
   state: rules.state,

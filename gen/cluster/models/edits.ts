@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '965fa18ab73e9187534d33a51f5b407f102b4d5dadf50db8863bdf40294971b1',
+  hash: 'c054c51085882c58f639ce9c7c63b1d5c6d1144a54a2a1b2f61670f019fd0ff9',
   config: settings.fields,
   phases: [],
   state: rules.state,

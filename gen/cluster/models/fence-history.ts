@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '9c7b377eeb5a3b2ca1a97c9c8a21bddc39e45d96e2c9e085d7b2cda3c45b545c',
+  hash: '3ebd5305cfe0b28dbc65ec275a1ba48e2d6ee6b17d7cc1b5a1b2fed6fe414012',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bcb8886d58bdb22e6c5cd365406da0a2f35da4b3d813a9afe90df079fc4a1f63',
+  hash: 'd9c15f3afbd051df589c52fc883422b6f3326ae8c72fa8c29496291bbd14acf4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '28e8c13fc238f427730da10fc21f46678ec7b7d7c69c583d5610ae7238861b51',
+  hash: '16180cbd25df521b6e92dd7b278f6470cec314cc9f46d4abb25d3ed79f6adc9a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'e27a2207deededc46bdf8315d633c2821bc4b123174046ceacb8e8741400c2e1',
+  hash: '94ad9e7e5c73d955cc331185db9c86b5a40acb82cc68aff7dab78b4258866a89',
   config: settings.fields,
   phases: [],
   state: rules.state,

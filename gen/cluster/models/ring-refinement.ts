@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '80bc211466bcea87d7cdf69710d5ae7f44166bee24320f4634b28293654a9858',
+  hash: 'f77faec3c37bf178e2488f64436592d548d1addd6cb168b6bfbea35e1065ce59',
   config: settings.fields,
   phases: [],
   state: rules.state,

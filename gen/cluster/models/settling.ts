@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '9ac8696a06945411f662da66a9fbb626b777021f6cd93e375f0f16dcebbc7143',
+  hash: '2531b0dd0469db262c6465eb9d375452db84281eb31e0f29965e779150fbbb9e',
   config: settings.fields,
   phases: [],
   state: rules.state,

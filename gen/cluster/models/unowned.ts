@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '62f08bc71650d992081b4370fd2a386e876610dc80a5b5388b617a6362aa2789',
+  hash: '9cdbb2f234b18680cc1268bf5d5573cb44015c15e3e67bae875d4ec3198683c6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '3f3c9b9003d96c91d4ec8d88fd819a2a19caf99b3507e3da553551b64ae3ed39',
+  hash: '48d232d901b0762ace8fbc1c558b10bd1c25c56c324b82d8b7f62339b9a24d65',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'c753ac990978f580c4d88c55717da0ee88181f969afb5c9c5e0c442e151fbf9a',
+  hash: 'bfd86aa0ab3bff7dad84b5484a8591365742388285269f9a55943f1ed04c89b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

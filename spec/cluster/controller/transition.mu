@@ -18,7 +18,7 @@ use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
+use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
   stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
@@ -57,9 +57,8 @@ part of Controller {
     if aborted { fireUnabortable() }
     when not awaitingSatellites else "satellites have yet to report"
     if aborted and not underWay() { examineResources() }
-    if aborted and (not underWay() or mayRunWithoutTicket(replica.cluster.cib)) {
-      computeTransition()
-    }
+    if aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib) { computeTransition() }
+    while aborted and not underWay() limit 100 { computeTransition() }
     if aborted {
       due := {}
       backlog := {}
@@ -185,6 +184,11 @@ part of Controller {
     let assumed = assumingPromoted(cib)
     let transition = scheduleWithoutDeadlock(if urgent then assumingActive(assumed) else assumed)
     let all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
+    let clearings = if urgent then {} else clearingsIn(all, replica.cluster.cib)
+    for _, s in clearings {
+      if s.command is ClearFailCount(h, name) { clearFailCount(h, name) }
+    }
+    when clearings == {} else "the scheduler has to run again without these fail counts"
     let next = if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     when not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction
       else "nothing is urgent, so the aborted transition keeps its notifications"
@@ -297,9 +301,7 @@ part of Controller {
       ClearFailCount(h, name) => {
         // Another transition must schedule the actions that these failures prevented.
         if withFailuresCleared(hostHistory(h), name) != hostHistory(h) { partial := true }
-        setHostHistory(h, withFailuresCleared(hostHistory(h), name))
-        commandSatellite(h, ResetFailCounts(name))
-        if Some(h) == place() { own := withFailuresCleared(own, name) }
+        clearFailCount(h, name)
       }
       DeleteHistory(h, name) => {
         // The instances of an anonymous clone share one history per node, and each of them schedules its deletion.
@@ -327,6 +329,11 @@ part of Controller {
     }
   }
 
+  routine clearFailCount(host: int, name: text) {
+    setHostHistory(host, withFailuresCleared(hostHistory(host), name))
+    commandSatellite(host, ResetFailCounts(name))
+    if Some(host) == place() { own := withFailuresCleared(own, name) }
+  }
   routine deleteHistory(host: int, name: text) {
     setHostHistory(host, withoutHistory(hostHistory(host), name))
     commandSatellite(host, DropHistory(name))

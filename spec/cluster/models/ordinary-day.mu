@@ -122,7 +122,7 @@ model FailureChangedBack of ClusterGuarantees {
   always keepsFailure:
     FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
   sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
-  expect holds, distinct 2_987
+  expect holds, distinct 2_970
 }
 
 /// A stop interrupts the monitor that is about to report a failure.
@@ -250,5 +250,5 @@ model DryRuns of ClusterGuarantees {
   always allAsPredicted:
     (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
   sometimes predicts: DryRunHolds.outstanding != {}
-  expect holds, distinct 8_902
+  expect holds, distinct 8_911
 }

@@ -212,7 +212,7 @@ mutant ForgetsOrphans of Controller on PairOrphan {
 
 /// No transition follows the one that clears the failures of corrected parameters.
 mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
-  change `if withFailuresCleared(hostHistory(h), name) != hostHistory(h) { partial := true }` to ``
+  change `when clearings == {} else` to `when true else`
   caught by takesEffect
 }
 

@@ -33,7 +33,7 @@ import { conflictText } from './revisions.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
 import { unsupportedNotes } from './unsupported.ts'
-import { versionNotes } from './versions.ts'
+import { upgradeNotes, versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
@@ -49,6 +49,8 @@ export interface ResourcesStatus {
   readonly waitsFor: readonly string[]
   /** The version of the CIB. */
   readonly epoch: number
+  /** The version of the controllers' protocol that the ring uses: the newest that all its members have. */
+  readonly protocol?: number
   /** The properties `maintenance-mode` and `stonith-enabled`. */
   readonly maintenance: boolean
   readonly fencing: boolean
@@ -104,6 +106,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     ring: ringName(decided?.ring ?? ring),
     waitsFor: phase === 'Waiting' ? [...members].filter(id => !reported.has(id)).map(nameOf) : [],
     epoch: revision?.epoch ?? 0,
+    ...(replicator && phase === 'Acting' && { protocol: replicator.protocol }),
     maintenance: options.maintenance,
     fencing: options.fencing,
     nodes: hosts.map((host, at) => ({
@@ -123,6 +126,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...versions,
+      ...(phase === 'Acting' ? upgradeNotes(replicator?.protocol) : []),
       ...nodesBeingRebooted(reports).items.map(
         id =>
           `${nameOf(id)} has rejoined while it is being fenced. It counts as in standby until the fence device has answered`,

@@ -14,6 +14,14 @@ export function versionNotes(node: Node, state: NodeState): string[] {
     : []
 }
 
+/** `used` is the version of the protocol on the current ring. */
+export function upgradeNotes(used: number = protocolVersion): string[] {
+  if (used >= protocolVersion) return []
+  return [
+    `Some members run an earlier release, so the ring uses controller protocol ${used}; this node has ${protocolVersion}`,
+  ]
+}
+
 export function versionLog({ cluster, log }: ResourceContext): Listener {
   const report = ({ node, version }: Incompatible): void =>
     log('version', incompatibility(nameIn(cluster(), node), version))

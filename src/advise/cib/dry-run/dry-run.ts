@@ -201,6 +201,15 @@ function changesOf(
       )
       return nodes.length === 0 ? [] : { what, resource, nodes }
     })
+  // An instance that has lost its promotion score is demoted, and promoted again once its agent has set a new one.
+  const demotedAndPromotedAgain = (resource: string): PlacementChange[] => {
+    const nodes = (ran.get(`demote ${resource}`) ?? []).filter(
+      node =>
+        [before, after].every(all => all[resource]?.promoted?.includes(node)) &&
+        !ran.get(`stop ${resource}`)?.includes(node),
+    )
+    return nodes.length === 0 ? [] : (['Demote', 'Promote'] as const).map(what => ({ what, resource, nodes }))
+  }
   // `before` lacks the resources that were deleted earlier and have stayed active, as in maintenance mode. Their actions are listed.
   const wasActive = (resource: string): boolean =>
     ran.has(`stop ${resource}`) ||
@@ -220,6 +229,7 @@ function changesOf(
         (one): PlacementChange =>
           one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,
       ),
+    ...Object.keys(after).flatMap(demotedAndPromotedAgain),
     ...inPlace('Restart', 'stop'),
     ...inPlace('Reload', 'reload'),
   ]
